@@ -13,7 +13,7 @@ import {
 } from 'kysely'
 import {type Clock, conflict, forbidden, hasClockJumped, type Keys, type Message, Refusal} from '#lib'
 import {snakeCase} from './db/camel-case.ts'
-import type {Database, Writer} from './db/database.ts'
+import type {Database, Reader, Writer} from './db/database.ts'
 import {isDuplicateKeyError, isLockConflictError} from './db/dialect.ts'
 import {transactWithCommitCheck} from './db/mysql/cluster.ts'
 import {retryOnLockConflict} from './db/try-again.ts'
@@ -64,7 +64,11 @@ export type Tx = {
 /**
  * A handler that runs in the same transaction after events are recorded, for example to schedule a compliance check.
  */
-export type Listener = EventFilter & {listen(tx: Tx, events: readonly RecordedEvent[]): Promise<void> | void}
+export type Listener = EventFilter & {
+  listen?(tx: Tx, events: readonly RecordedEvent[]): Promise<void> | void
+  /** Removes confidential details from the reason of an event about this record, before the event is stored. */
+  redactReason?(db: Reader, subjectId: string, reason: string): Promise<string>
+}
 
 /**
  * Limits an event listener to changes of the record types named in `hears`. Without `hears`, the listener receives
@@ -166,6 +170,7 @@ async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx
       const isInDoubt = beganInDoubt || hasClockJumped()
       if (isInDoubt && !caller.isReading && !some.every(({type}) => isEventAllowedWithSuspectClock(type)))
         throw conflict('refusal.clock')
+      for (const event of some) if (event.reason) await redactEventReason(deps.listeners, db, event)
       await appendEvents(db, deps.keys, origin, some)
       // Keep only what listeners need, to save memory when many thousands of records change.
       for (const {type, subject, subjectId, unitId = null, alert, before, after} of some)
@@ -189,6 +194,12 @@ async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx
   return result
 }
 
+async function redactEventReason(listeners: readonly Listener[], db: Reader, event: NewEvent): Promise<void> {
+  for (const {hears, redactReason} of listeners)
+    if (redactReason && event.reason && hears?.includes(event.subject))
+      event.reason = await redactReason(db, event.subjectId, event.reason)
+}
+
 const maxListenerRounds = 10
 
 /**
@@ -201,7 +212,7 @@ async function notifyListeners(listeners: readonly Listener[], tx: Tx, events: R
     const fresh = events.splice(0)
     for (const listener of listeners) {
       const heard = filterListenerEvents(listener, fresh)
-      if (heard.length > 0) await listener.listen(tx, heard)
+      if (heard.length > 0) await listener.listen?.(tx, heard)
     }
   }
 }

@@ -9,14 +9,19 @@ export const sumCounts = (counts: readonly SuppressibleCount[]) =>
 /**
  * Hides small counts for privacy by replacing those below `minCount` with null. Readers know the total and can work out
  * the sum of the hidden counts, so more counts are hidden until that sum reaches `minCount` or none is left. Zeros are
- * hidden along with the small counts, so that a blank does not reveal that the count is at least 1.
+ * hidden along with the small counts, so that a blank does not reveal that the count is at least 1. `mustHide` names
+ * further counts to hide, whatever their size.
  */
-export function suppressSmallCounts(counts: readonly SuppressibleCount[], minCount: number): SuppressibleCount[] {
+export function suppressSmallCounts(
+  counts: readonly SuppressibleCount[],
+  minCount: number,
+  mustHide = (_at: number) => false,
+): SuppressibleCount[] {
   const places = [...counts.keys()]
-  const hidden = new Set(places.filter((at) => (counts[at] ?? 0) < minCount))
+  const hidden = new Set(places.filter((at) => (counts[at] ?? 0) < minCount || mustHide(at)))
   const hiddenSum = () => sumCounts([...hidden].map((at) => counts[at] ?? 0))
   if (hiddenSum() === 0) return [...counts]
   const [cover] = places.filter((at) => !hidden.has(at)).sort((one, other) => (counts[one] ?? 0) - (counts[other] ?? 0))
-  if (hiddenSum() < minCount && cover !== undefined) hidden.add(cover)
+  if ((hiddenSum() < minCount || hidden.size === 1) && cover !== undefined) hidden.add(cover)
   return counts.map((count, at) => (hidden.has(at) ? null : count))
 }

@@ -42,8 +42,9 @@ import {externalExportLayouts} from './outside/outside.store.ts'
 import {buildExternalMattersImport} from './outside/outside-import.actions.ts'
 import {permitRuleSubject} from './permission/permission.rule-subject.ts'
 import {permitManuals, permitRequests} from './permission/permission.store.ts'
+import {createReasonRedactor} from './petitioner/naming.ts'
 import {rebuildPetitionerBlindIndexes} from './petitioner/petitioner.actions.ts'
-import {runPetitionerPrivacyUpgrade} from './petitioner/protect.job.ts'
+import {protectNoteFiles, runPetitionerPrivacyUpgrade} from './petitioner/protect.job.ts'
 import {centreRecordKeepingStartSource} from './records-begin.store.ts'
 import {matterRiskPanels} from './report/agencies.page.ts'
 import {complaintHandlingTimesPage} from './report/live.ts'
@@ -91,6 +92,7 @@ export const damrongtham: Module = {
   },
   listeners: (deps) => [
     createDocketToMatterListener(deps),
+    createReasonRedactor(deps.keys),
     outdatedResultNotificationListener,
     agendaRemovalOnHandoverListener,
     ...link.referralListeners,
@@ -170,6 +172,7 @@ export const damrongtham: Module = {
     [matterRecountJob]: recountMatters,
     ...link.referralJobs,
     'damrongtham.protect-petitioners': runPetitionerPrivacyUpgrade,
+    'damrongtham.protect-note-files': protectNoteFiles,
     'damrongtham.renew-keys': rebuildPetitionerBlindIndexes,
     'damrongtham.bar-stored': backfillMatterAccessBars,
   },

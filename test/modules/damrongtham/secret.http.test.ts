@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
+import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {
   buildJpegWithMetadata,
@@ -194,4 +195,55 @@ test('a referral cannot name a secret petitioner in English, but can use their n
   for (const what of ['My name is malee', 'Mrs Long has no water'])
     t.deepEqual(listInvalidFields(await write(one, {what})), ['what'], what)
   t.is((await write(one, {what: 'No water for a long time'})).status, 201)
+})
+
+test('files on an officer’s note lose their metadata if the petitioner is secret, or asks for secrecy later', async (t) => {
+  const {officer, governor, matter, reachedBy, take} = await centre(t)
+  for (const [petitionerKind, asksLater, isNamed] of [
+    ['secret', false, false],
+    ['person', true, false],
+    ['person', false, true],
+  ] as const) {
+    const one = await matter({petitionerKind}, kham)
+    t.is((await officer.upload(`${one.address}/noting`, {words: 'ผู้ร้องส่งภาพมา'}, [commented, photo])).status, 303)
+    if (asksLater) await take(one, 'contact', {petitionerKind: 'secret', reason: 'ผู้ร้องขอ'})
+    const reached = await reachedBy(governor, one.address)
+    t.deepEqual([reached.includes(metadataAuthorName), /ไฟล์-2\.jpg/.test(reached)], [isNamed, !isNamed])
+  }
+})
+
+test('the upgrade cleans the files that earlier releases stored on notes about a secret petitioner', async (t) => {
+  const {deps, officer, governor, matter, reachedBy} = await centre(t)
+  const one = await matter({}, kham)
+  await officer.upload(`${one.address}/noting`, {words: 'ผู้ร้องส่งภาพมา'}, photo)
+  await one.put({petitionerKind: 'secret'})
+  t.true((await reachedBy(governor, one.address)).includes(metadataAuthorName))
+  await scheduleJob(deps.db, {kind: 'damrongtham.protect-note-files'})
+  await runJobs(deps)
+  const reached = await reachedBy(governor, one.address)
+  t.deepEqual([reached.includes(metadataAuthorName), /ไฟล์-1\.jpg/.test(reached)], [false, true])
+})
+
+test('a note or a site visit that names the petitioner is rejected at the field', async (t) => {
+  const {officer, secret} = await centre(t)
+  const {address} = await secret()
+  const visit = {visitedOn: '14/1/2570', place: 'ฝายท้ายบ้าน', visitors: 'นิติกร'}
+  const send = (text: string) =>
+    Promise.all([
+      officer.postJson(`${address}/noting`, {words: text}),
+      officer.postJson(`${address}/visits/new`, {...visit, found: text}),
+    ])
+  for (const text of ['พบนางคำมี ทองดี แล้ว', 'โทร 0810000045'])
+    t.deepEqual((await send(text)).map(listInvalidFields), [['words'], ['found']], text)
+  for (const {status} of await send('พบผู้ร้องและนายสม ใจงาม แล้ว')) t.true(status < 300)
+})
+
+test('a reason is stored in the audit trail without the petitioner’s name and telephone number', async (t) => {
+  const {deps, officer, secret, take} = await centre(t)
+  const one = await secret()
+  t.is((await officer.post(`${one.address}/reveal`, {reason: 'โทรแจ้งนางคำมี ทองดี ที่ 081-000-0045'})).status, 200)
+  await take(one, 'contact', {petitionerKind: 'secret', phone: '082-000-0099', reason: 'แก้ 0810000045 เป็น 0820000099'})
+  const payloads = JSON.stringify(await deps.db.selectFrom('eventPayload').select('body').execute())
+  t.notRegex(payloads, /คำมี|ทองดี|000-?0045|000-?0099/)
+  t.regex(payloads, /โทรแจ้ง.*ปกปิด.*แก้ .*ปกปิด/)
 })

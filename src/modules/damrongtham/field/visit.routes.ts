@@ -20,6 +20,7 @@ import {formatMatterLocation} from '../matter/matter.page.ts'
 import {isMatterOpen, matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterSection} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {validateInternalTexts} from '../petitioner/naming.ts'
 import {buildPictureList, buildPictureRemovalOptions, validatePictures} from './pictures.ts'
 import {
   maxVisitPlaceLength,
@@ -42,8 +43,9 @@ export function visitRoutes(router: Routes, deps: Deps): void {
       const page = await shown.page()
       return {...page, rest: page.form.list.slice(page.form.list.findIndex(({name}) => name === 'coordinates') + 1)}
     },
-    check: async (input: Partial<VisitInput>, {receivedOn}: MatterTable) => [
-      ...validateVisitDate(input, receivedOn, deps.clock.today()),
+    check: async (input: Partial<VisitInput>, matter: MatterTable) => [
+      ...validateVisitDate(input, matter.receivedOn, deps.clock.today()),
+      ...(await validateInternalTexts(deps.db, deps.keys, matter, {found: input.found, visitors: input.visitors})),
       ...(await validatePictures(deps, input)),
     ],
   }

@@ -1,13 +1,15 @@
+import {isDeepStrictEqual} from 'node:util'
 import type {Deps, Reader, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, orNotFound, type Problem} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
+import {stripUploadMetadata} from '#services/files'
 import {buildNormalisedSearchText} from '#thai'
 import type {Upload} from '#web'
 import {assertSignatureDateInRange, type LetterNumberAndDate, letterNumberingReason} from '../letters/numbering.ts'
-import {addMatterNote, lockEditableMatter} from '../matter/matter.actions.ts'
+import {addMatterNote, lockEditableMatter, quarantineMatterUploads} from '../matter/matter.actions.ts'
 import {loadPetitioner, matterNotes, matters} from '../matter/matter.store.ts'
 import {isWithdrawableNote} from '../matter/matter.ts'
-import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
+import {decryptPetitionerIdentity, isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {MatterNoteTable, MatterTable} from '../matter/tables.ts'
 import {createPetitionerRedactor} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
@@ -80,7 +82,7 @@ export async function notifyPetitioner(
   id: string,
   input: PetitionerNotificationInput,
 ): Promise<void> {
-  const {what, way, letter, alone = false, version} = input
+  const {what, way, letter, alone = false, toAll = false, version} = input
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   const hasResult = (await findResultNotification(tx.db, id)) !== undefined
   if (!listAllowedNotificationTypes(matter, hasResult).includes(what))
@@ -98,16 +100,21 @@ export async function notifyPetitioner(
     ),
     ...fieldErrorIf('words', 'form.required', text === ''),
     ...fieldErrorIf('alone', 'telling.problem.alone', alone && what === 'result'),
+    ...fieldErrorIf('toAll', 'telling.problem.toAll', toAll && (alone || way === 'page')),
   ]
   if (problems.length > 0) throw invalid(problems)
-  if (await wasPetitionerNotified(tx.db, id, await redactOtherPetitioners(tx, deps, matter, text)))
+  // A joined matter may hold a copy of this text that never reached its petitioner.
+  if (
+    matter.toldOn !== null &&
+    (await wasPetitionerNotified(tx.db, id, await redactOtherPetitioners(tx, deps, matter, text)))
+  )
     throw conflict('telling.problem.twice')
   await savePetitionerNotification(
     tx,
     deps,
     matter,
     {what, way, onDay, words: text, letter: way === 'letter' ? letter : null},
-    alone,
+    {alone, toAll},
   )
 }
 
@@ -118,17 +125,22 @@ type NewNotification = Pick<PetitionerNotificationTable, 'what' | 'way' | 'onDay
 
 /**
  * Stores a notification on a locked matter and, unless `alone` is set, copies it to the joined matters. Each copy has
- * the other petitioners' details redacted.
+ * the other petitioners' details redacted. `toAll` states that their petitioners were told too.
  */
 export async function savePetitionerNotification(
   tx: Tx,
   deps: Deps,
   matter: MatterTable,
   {words: text, ...notification}: NewNotification,
-  alone = false,
+  {alone = false, toAll = false} = {},
 ) {
   const {id: matterId, unitId} = matter
-  const textOf = createPetitionerRedactor(text, await listJoinedPetitioners(tx.db, deps.keys, matter))
+  const petitioners = await listJoinedPetitioners(tx.db, deps.keys, matter)
+  const textOf = createPetitionerRedactor(text, petitioners)
+  const identityOf = (id: string) => petitioners.find((each) => each.matterId === id)?.identity
+  const wasTold = (id: string) =>
+    notification.way !== 'page' &&
+    (toAll || (Boolean(identityOf(id)) && isDeepStrictEqual(identityOf(id), identityOf(matterId))))
   const noteId = await addMatterNote(tx, deps, matter, {
     kind: 'told',
     words: textOf(matterId),
@@ -147,12 +159,27 @@ export async function savePetitionerNotification(
       tx,
       deps,
       joined.id,
-      {what: notification.what, onDay: notification.onDay, stands, words: textOf(joined.id)},
+      {
+        what: notification.what,
+        onDay: notification.onDay,
+        stands,
+        words: textOf(joined.id),
+        wasTold: wasTold(joined.id),
+      },
       id,
     )
 }
 
-type NotificationCopy = Pick<PetitionerNotificationTable, 'what' | 'onDay' | 'stands'> & {words: string}
+type NotificationCopy = Pick<PetitionerNotificationTable, 'what' | 'onDay' | 'stands'> & {
+  words: string
+  wasTold?: boolean
+}
+
+/** Whether a notification reached its petitioner. A copy on the public page reaches only one who chose that page. */
+const hasReachedPetitioner = (
+  {replyWay}: MatterTable,
+  {way, copyOfId}: Pick<PetitionerNotificationTable, 'way' | 'copyOfId'>,
+): boolean => copyOfId === null || way !== 'page' || replyWay === 'page'
 
 /**
  * Copies a notification from a group's main matter to a matter joined to it, whose petitioner reads the copy on the
@@ -162,16 +189,18 @@ export async function copyNotificationToMatter(
   tx: Tx,
   deps: Deps,
   matterId: string,
-  {what, onDay, stands, words: text}: NotificationCopy,
+  {what, onDay, stands, words: text, wasTold = false}: NotificationCopy,
   copyOfId: string | null = null,
 ) {
   const matter = await matters.locked(tx, matterId, null)
   const isOpenResult = stands === 1 && (await findResultNotification(tx.db, matterId)) === undefined
   if (!isOpenResult && (await wasPetitionerNotified(tx.db, matterId, text))) return
   const noteId = await addMatterNote(tx, deps, matter, {kind: 'told', words: text, onDay})
-  const row = {matterId, noteId, what, way: 'page' as const, onDay, stands: Number(isOpenResult), copyOfId}
+  const way = wasTold && matter.replyWay !== 'page' ? 'unknown' : 'page'
+  const row = {matterId, noteId, what, way, onDay, stands: Number(isOpenResult), copyOfId} as const
   await petitionerNotifications.add(tx, row, 'told', {unitId: matter.unitId})
-  if (matter.toldOn === null) await matters.change(tx, matter, {toldOn: onDay}, 'told')
+  if (matter.toldOn === null && hasReachedPetitioner(matter, row))
+    await matters.change(tx, matter, {toldOn: onDay}, 'told')
 }
 
 /**
@@ -196,8 +225,14 @@ export async function recordFeedbackWithNote(
   if (input.words !== null) await addMatterNote(tx, deps, matter, {kind: 'note', words: input.words})
 }
 
-export async function addOfficerNote(tx: Tx, deps: Deps, id: string, text: string, uploads: readonly Upload[]) {
-  await addMatterNote(tx, deps, await matters.lockForUpdate(tx, id, 'edit', null), {kind: 'note', words: text, uploads})
+/** Adds an officer's note. Its files may come from the petitioner, so they are protected like the petitioner's own. */
+export async function addOfficerNote(tx: Tx, deps: Deps, id: string, text: string, files: readonly Upload[]) {
+  const matter = await matters.lockForUpdate(tx, id, 'edit', null)
+  const isProtected = (await listJoinedPetitioners(tx.db, deps.keys, matter)).some(isProtectedPetitioner)
+  const uploads = isProtected
+    ? await quarantineMatterUploads(tx, deps.keys, id, await stripUploadMetadata(files))
+    : files
+  await addMatterNote(tx, deps, matter, {kind: 'note', words: text, uploads})
 }
 
 /**
@@ -235,8 +270,8 @@ async function changeNotification(
   const more = {unitId: matter.unitId, reason}
   const changed = await matterNotes.update(tx, await matterNotes.locked(tx, row.noteId, null), note)
   await petitionerNotifications.change(tx, row, telling, verb, {...changed, ...more})
-  const days = (await listPetitionerNotifications(tx.db, [matter.id])).flatMap(({onDay, withdrawnOn}) =>
-    withdrawnOn ? [] : onDay,
+  const days = (await listPetitionerNotifications(tx.db, [matter.id])).flatMap((each) =>
+    each.withdrawnOn || !hasReachedPetitioner(matter, each) ? [] : each.onDay,
   )
   // `toldOn`, the date on which the petitioner was first notified, is recalculated as the earliest of `days`. Include
   // its current value if that is earlier than the notification being changed. It may come from a notification sent by

@@ -30,13 +30,18 @@ export const petitionerNotificationFields = {
   what: field.radios(['progress', 'result'], 'matter.told', {label: 'matter.field.told'}),
   words: field.textarea(maxMatterTextLength + 2000, {...textFieldMessageKeys('telling'), optional: true}),
   alone: field.checkbox({label: 'telling.alone', help: 'telling.aloneHelp', optional: true}),
+  toAll: field.checkbox({label: 'telling.toAll', help: 'telling.toAllHelp', optional: true}),
   way: field.radios(petitionerChannels, 'matter.replyWay', {label: 'matter.field.replyWay'}),
   onDay: field.actDay({label: 'telling.onDay'}),
   letter: field.text(120, {label: 'matter.field.toldLetter', help: 'telling.letterHelp', optional: true}),
 }
 /** The input for notifying a petitioner. `alone` stops the notification from being copied to joined matters. */
-export type PetitionerNotificationInput = Omit<VersionedInput<typeof petitionerNotificationFields>, 'alone'> & {
+export type PetitionerNotificationInput = Omit<
+  VersionedInput<typeof petitionerNotificationFields>,
+  'alone' | 'toAll'
+> & {
   alone?: boolean
+  toAll?: boolean
 }
 
 export const petitionerFeedbackFields = {

@@ -31,6 +31,7 @@ import {listMatterNotes, loadPetitioner} from '../matter/matter.store.ts'
 import {isWithdrawableNote, matterPath, matterSubject, noteWithdrawalPath} from '../matter/matter.ts'
 import {decryptPetitionerIdentity, getIdentityAccessWindowStart} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {validateInternalTexts} from '../petitioner/naming.ts'
 import {revealPetitioner} from '../petitioner/petitioner.actions.ts'
 import {validateMatterActionDate} from '../report/timeline.store.ts'
 import {closeMatter, matterWithdrawal, reopenMatter} from './closing.actions.ts'
@@ -152,7 +153,8 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
     fields: petitionerNotificationFields,
     async widgets(matter, t) {
       const whats = await tellableNow(matter)
-      if (whats.length === 0) return {...textOnlyWidgets, what: null, alone: null, way: null, onDay: null, letter: null}
+      if (whats.length === 0)
+        return {...textOnlyWidgets, what: null, alone: null, toAll: null, way: null, onDay: null, letter: null}
       const channels = await listPetitionerChannels(deps, deps.db, matter)
       const hasJoined = (await listJoinedMatters(deps.db, matter.id)).length > 0
       const fixed = matter.state === 'answered' && {help: await suggestNotificationText(deps, matter)}
@@ -160,6 +162,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
         what: {options: buildTranslatedOptions(whats, 'matter.told', t).map((option) => ({...option, ...fixed}))},
         words: fixed ? null : {optional: false},
         alone: hasJoined && whats.includes('progress') ? {} : null,
+        toAll: hasJoined ? {} : null,
         way: {options: replyChannelOptions(matter, channels, t)},
         letter: channels.includes('letter') ? {} : null,
       }
@@ -216,6 +219,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
       words: field.textarea(maxMatterTextLength, textFieldMessageKeys('noting')),
       files: field.files({label: 'door.files', accept: buildAcceptAttribute()}),
     },
+    check: ({words}, matter) => validateInternalTexts(deps.db, deps.keys, matter, {words}),
     run: (tx, {id}, {words, files}) => addOfficerNote(tx, deps, id, words, files),
   })
 

@@ -1,6 +1,7 @@
-// Detects and redacts petitioners' identifying details in text that leaves the centre.
+// Detects and redacts petitioners' identifying details in text that is read without revealing the petitioner.
 
-import type {Problem} from '#lib'
+import type {Listener, Reader} from '#core'
+import type {Keys, Problem} from '#lib'
 import {
   cleanText,
   createOtherPeopleRedactor,
@@ -11,8 +12,10 @@ import {
   redactMentions,
 } from '#thai'
 import {buildFieldError} from '#web/fields'
+import {matterSubject} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
-import type {Petitioner} from './petitioner.store.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {listJoinedPetitioners, listPetitioners, type Petitioner} from './petitioner.store.ts'
 
 /**
  * Finds the petitioners' identifying details in a text. An address counts only for confidential or anonymous
@@ -83,3 +86,29 @@ export function createPetitionerRedactor(
   )
   return (matterId) => readBy(petitioners.find((each) => each.matterId === matterId)?.identity ?? null)
 }
+
+const isPerson = ({petitionerKind}: Petitioner): boolean => petitionerKind !== 'group' && petitionerKind !== 'agency'
+
+/** Validates that the centre's own texts identify no petitioner, because every reader of the matter sees them. */
+export const validateInternalTexts = async (
+  db: Reader,
+  keys: Keys,
+  matter: MatterTable,
+  texts: Record<string, string | null | undefined>,
+): Promise<Problem[]> =>
+  validateNoPetitionerNamed(texts, (await listJoinedPetitioners(db, keys, matter)).filter(isPerson), true)
+
+/** Redacts a matter's petitioner from a reason. */
+export async function redactPetitionerFromReason(db: Reader, keys: Keys, matterId: string, reason: string) {
+  const petitioners = (await listPetitioners(db, keys, [matterId])).filter(isPerson)
+  return redactMentions(
+    reason,
+    findPetitionerMentions(reason, petitioners).filter(({isCertain}) => isCertain),
+  )
+}
+
+/** Keeps petitioners out of the audit trail, whose reasons can be neither corrected nor redacted later. */
+export const createReasonRedactor = (keys: Keys): Listener => ({
+  hears: [matterSubject],
+  redactReason: (db, matterId, reason) => redactPetitionerFromReason(db, keys, matterId, reason),
+})

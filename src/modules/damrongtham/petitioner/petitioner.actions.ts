@@ -30,7 +30,7 @@ import {
 import type {MatterTable} from '../matter/tables.ts'
 import {listMatterNotesByKind} from '../notification/notification.store.ts'
 import {listMatterTextRows, updateMatterTextRow} from '../redaction/redaction.store.ts'
-import {redactProtectedPetitioners} from './naming.ts'
+import {redactPetitionerFromReason, redactProtectedPetitioners} from './naming.ts'
 import {listJoinedPetitioners, moveToRestrictedPetitionerFiles} from './petitioner.store.ts'
 
 /**
@@ -112,12 +112,14 @@ export async function correctPetitioner(
   const previous = decryptPetitionerIdentity(keys, row)
   const problems = validatePetitionerCorrection(tx.ability, matter, previous, input)
   if (problems.length > 0) throw invalid(problems)
+  // The former details can be recognised only before they are replaced.
+  const reason = await redactPetitionerFromReason(tx.db, keys, id, input.reason)
   const {identity, columns} = buildPetitioner({...input, ...mergeIdentity(previous, input)})
   // `previous` is missing if the stored identity cannot be decrypted because its key is lost. In that case, overwrite
   // the stored identity only if the user has entered a new one.
   if (identity || previous)
     await petitioners.update(tx, row, identity ? encryptPetitionerIdentity(keys, id, identity) : emptyIdentityColumns)
-  await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: input.reason})
+  await matters.change(tx, matter, columns, 'petitioner-corrected', {reason})
   // If the petitioner has withdrawn consent to be named or has become confidential, remove all files enclosed with the
   // matter's referrals. Those files were chosen earlier and may identify the petitioner to an agency.
   if (columns.mayShare < matter.mayShare || (isProtectedPetitioner(columns) && !isProtectedPetitioner(matter)))
@@ -147,10 +149,10 @@ async function makeCleanCopy({db}: Tx, keys: Keys, file: FileTable) {
  * sealed files, and a copy without metadata replaces it where possible. Nothing is deleted.
  */
 export async function restrictPetitionerFiles(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
-  const additions = await listMatterNotesByKind(tx.db, [matter.id], ['added'])
+  const notes = await listMatterNotesByKind(tx.db, [matter.id], ['added', 'note', 'mistaken'])
   const files = [
     ...(await filesOfRecords(tx.db, matterSubject, [matter.id])),
-    ...(await filesOfRecords(tx.db, matterNoteSubject, pluckIds(additions))),
+    ...(await filesOfRecords(tx.db, matterNoteSubject, pluckIds(notes))),
   ]
   for (const [at, file] of files.entries()) {
     const copy = await makeCleanCopy(tx, keys, file)

@@ -70,3 +70,15 @@ export const runPetitionerPrivacyUpgrade: JobRunner = async (deps, {caller, sign
   }
   return {matters: ids.length}
 }
+
+/** An upgrade job that removes the metadata from the files on notes about confidential and anonymous petitioners. */
+export const protectNoteFiles: JobRunner = async (deps, {caller, signal}) => {
+  for (const id of await listPrivacySensitiveMatterIds(deps.db)) {
+    if (signal.aborted) return null
+    await transact(deps, caller, async (tx) => {
+      const matter = await matters.locked(tx, id, null)
+      if (isProtectedPetitioner(matter)) await restrictPetitionerFiles(tx, deps.keys, matter)
+    })
+  }
+  return {}
+}

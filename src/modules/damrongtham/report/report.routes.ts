@@ -49,6 +49,7 @@ import {
   type CentreReportPeriod,
   centreReportPath,
   centreReportsPath,
+  listMonthsOfPeriod,
   type MatterCounts,
   parseReportPeriod,
   requireReportPeriod,
@@ -305,11 +306,12 @@ async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readReport(ctx, deps)
   const minCount = await readSetting(deps.db, 'centre.smallestShown', read.today)
-  const origins = buildDistrictCounts(
-    await countMattersByPlace(deps.db, ctx.state.caller.ability, read.period),
-    read.lists.places,
-    minCount,
+  const [groups = [], ...months] = await Promise.all(
+    [read.period, ...listMonthsOfPeriod(read.period, read.today)].map((period) =>
+      countMattersByPlace(deps.db, ctx.state.caller.ability, period),
+    ),
   )
+  const origins = buildDistrictCounts(groups, read.lists.places, minCount, months)
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const tabs = centreTabs(caller.ability, centreReportsPath, t)

@@ -48,6 +48,12 @@ export function requireReportPeriod(query: Record<string, string>, today: Day): 
   return parseReportPeriod({...(year && {year}), ...(month && {month})}, today)
 }
 
+/** Lists the months of a yearly period that have begun. A monthly period has none. */
+export function listMonthsOfPeriod({month, from, until}: CentreReportPeriod, today: Day): CentreReportPeriod[] {
+  const firstDays = month === null ? Array.from({length: 12}, (_, at) => addMonths(from, at)) : []
+  return firstDays.filter((day) => day <= until).map((day) => parseReportPeriod({month: day.slice(0, 7)}, today))
+}
+
 export const centreReportPath = ({year, month}: Pick<CentreReportPeriod, 'year' | 'month'>, end = ''): string =>
   `${centreReportsPath}${end}?${month ? `month=${month}` : `year=${year}`}`
 
@@ -176,38 +182,45 @@ function sumByPlace(
   by: 'district' | 'subdistrict',
   listed: string[],
   minCount: number,
+  months: readonly (readonly PlaceCount[] | null)[],
 ) {
   const found = Map.groupBy(groups, (group) => group[by])
   const names = orderRowNames(listed, [...found.keys()])
-  const counts = suppressSmallCounts(
-    names.map((name) => sumCounts((found.get(name) ?? []).map(({count}) => count))),
-    minCount,
-  )
+  const totals = names.map((name) => sumCounts((found.get(name) ?? []).map(({count}) => count)))
+  /** Whether the year's count, less the months that are shown, gives a single hidden month or a small number. */
+  function revealsMonth(at: number): boolean {
+    const shown = months.map((month) =>
+      month ? (month.find(({name}) => name === names[at]) ?? {count: 0}).count : null,
+    )
+    const hidden = shown.filter((count) => count === null).length
+    return hidden === 1 || (hidden > 0 && (totals[at] ?? 0) - sumCounts(shown) < minCount)
+  }
+  const counts = suppressSmallCounts(totals, minCount, revealsMonth)
   return names.map((name, at): PlaceCount => ({name, count: counts[at] ?? null}))
 }
 
 /**
  * Builds matter counts by district and subdistrict, suppressing small counts. A suppressed district lists no
- * subdistricts, because their sum would reveal its count.
+ * subdistricts, because their sum would reveal its count. For a year, pass the counts of its months too.
  */
-export const buildDistrictCounts = (
+export function buildDistrictCounts(
   groups: readonly SubdistrictMatterCount[],
   places: CentreLists['places'],
   minCount: number,
-) =>
-  sumByPlace(
-    groups,
-    'district',
-    places.map(({district}) => district),
-    minCount,
-  ).map(({name, count}) => {
+  groupsOfMonths: readonly (readonly SubdistrictMatterCount[])[] = [],
+): DistrictCounts {
+  const months = groupsOfMonths.map((month) => buildDistrictCounts(month, places, minCount))
+  const districts = places.map(({district}) => district)
+  return sumByPlace(groups, 'district', districts, minCount, months).map(({name, count}) => {
+    if (!count || name === null) return {name, count, subdistricts: []}
     const within = groups.filter(({district}) => district === name)
     const listed = places.find(({district}) => district === name)?.subdistricts ?? []
-    return {
-      name,
-      count,
-      subdistricts: count && name !== null ? sumByPlace(within, 'subdistrict', listed, minCount) : [],
-    }
+    const monthsWithin = months.map((month) => {
+      const district = month.find((each) => each.name === name)
+      return district?.count === null ? null : (district?.subdistricts ?? [])
+    })
+    return {name, count, subdistricts: sumByPlace(within, 'subdistrict', listed, minCount, monthsWithin)}
   })
+}
 
-export type DistrictCounts = ReturnType<typeof buildDistrictCounts>
+export type DistrictCounts = (PlaceCount & {subdistricts: PlaceCount[]})[]

@@ -137,12 +137,17 @@ export async function assertComplainantRecentlyRevealed(
     throw forbidden('complainant.problem.sealedAgain')
 }
 
-export async function revealComplainantIdentity(tx: Tx, docketId: string, reason: string): Promise<void> {
+export async function revealComplainantIdentity(tx: Tx, keys: Keys, docketId: string, typed: string): Promise<void> {
   const {unitId} = (await lockDocketForAction(tx, docketId, 'read')).docket
   const {accountId, isKeeper} = await requireComplainantRevealPermission(tx, docketId)
   // The case manager must acknowledge each viewing of the complainant's identity. A viewing by the case manager is
   // acknowledged automatically.
   const notedByName = isKeeper ? tx.actor.name : null
+  // Everybody on the case reads the reason. Redacting it confirms no guess, because its writer is shown the identity.
+  const reason = (await listComplainants(tx.db, docketId)).reduce(
+    (text, row) => redactComplainant(text, decryptComplainantIdentity(keys, row)),
+    typed,
+  )
   await complainantIdentityReveals.add(tx, {docketId, accountId, reason, notedByName}, 'complainant-opened', {unitId})
 }
 

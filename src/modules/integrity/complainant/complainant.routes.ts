@@ -44,7 +44,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     },
     fields: {reason: field.textarea(1000, {label: 'docket.field.unsealedFor'})},
     page: (_, t) => ({verb: t('complainant.opening.title')}),
-    run: (tx, {docket}, {reason}) => act.revealComplainantIdentity(tx, docket.id, reason),
+    run: (tx, {docket}, {reason}) => act.revealComplainantIdentity(tx, deps.keys, docket.id, reason),
     async respond(_, __, ctx) {
       const opened = await requireDocket(ctx, deps)
       const {isCustodian} = await act.requireComplainantRevealPermission(

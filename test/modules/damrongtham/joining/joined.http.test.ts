@@ -131,3 +131,38 @@ test('merging an urgent petition into another petition makes that petition urgen
   await take(a, 'joining', {ids: [(await matter({urgent: 1})).id]})
   t.is((await rowOf(a.id)).urgent, 1)
 })
+
+test('a merged petitioner counts as notified only by a channel that reaches that petitioner', async (t) => {
+  const {deps, matter, take, head} = await neighbours(t)
+  const person = (name: string) => ({name, address: null, phone: '089-000-0001', email: null})
+  async function group() {
+    const lead = await matter({}, person('นางบัวลา ผาสุข'))
+    await lead.put({state: 'ours'})
+    const others = [
+      await matter({}, person('นายบุญมา แสงใส')),
+      await matter({replyWay: 'page'}, person('นายสม ใจงาม')),
+      await matter({}, person('นางบัวลา ผาสุข')),
+    ] as const
+    await take(lead, 'joining', {ids: others.map(({id}) => id)})
+    const notified = async () => {
+      const rows = await deps.db
+        .selectFrom('matter')
+        .select('toldOn')
+        .where('joinedToId', '=', lead.id)
+        .orderBy('id')
+        .execute()
+      return rows.map(({toldOn}) => toldOn !== null)
+    }
+    return {lead, byPhone: others[0], notified}
+  }
+  const call = {what: 'progress', way: 'phone', words: 'ประสานหน่วยงานแล้ว'}
+  const one = await group()
+  await take(one.lead, 'telling', call)
+  t.deepEqual(await one.notified(), [false, true, true])
+  t.true((await head.get('/')).text.includes(one.byPhone.address))
+  await take(one.byPhone, 'telling', call)
+  t.deepEqual(await one.notified(), [true, true, true])
+  const two = await group()
+  await take(two.lead, 'telling', {...call, way: 'in-person', toAll: 'yes'})
+  t.deepEqual(await two.notified(), [true, true, true])
+})

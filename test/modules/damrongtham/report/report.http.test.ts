@@ -183,3 +183,23 @@ test('the report’s list of most frequent topics includes either all or none of
   await matter({topic: 'สวัสดิการ'})
   t.is(await mostFrequent(), 'หนี้สิน 2 เรื่อง')
 })
+
+test('the yearly chart hides a count from which the monthly charts would give a hidden one', async (t) => {
+  const {matter, report} = await office(t)
+  const received = {
+    '2026-10-05': {ดอนตาล: 5, คำชะอี: 5, หว้านใหญ่: 5},
+    '2026-11-05': {ดอนตาล: 1, คำชะอี: 5, หว้านใหญ่: 6},
+  }
+  for (const [receivedOn, districts] of Object.entries(received))
+    for (const [district, count] of Object.entries(districts))
+      for (let at = 0; at < count; at += 1) await matter({receivedOn, district, subdistrict: null}, null)
+  async function counts(query: string) {
+    const {origins} = await report(query)
+    return ['ดอนตาล', 'คำชะอี', 'หว้านใหญ่'].map(
+      (name) => origins.find((each: {name: string}) => each.name === name).count,
+    )
+  }
+  t.deepEqual(await counts('month=2026-10'), [5, 5, 5])
+  t.deepEqual(await counts('month=2026-11'), [null, null, 6])
+  t.deepEqual(await counts('year=2570'), [null, null, 11])
+})

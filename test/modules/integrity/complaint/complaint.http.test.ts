@@ -165,3 +165,12 @@ test('a complaint entered from a Damrongtham centre letter can be reworded and w
   t.is((await head.post((await head.getJson(address)).json().withdrawal.href, {reason: 'บันทึกซ้ำ'})).status, 303)
   t.like(await deps.db.selectFrom('docket').selectAll().execute(), [{what, channel: 'damrongtham', state: 'withdrawn'}])
 })
+
+test('the reason for revealing a complainant is stored without the complainant’s name', async (t) => {
+  const {head, officer, deps} = await setUpComplaintPortal(t)
+  const path = (await officer.upload(entry, byPost, [])).location ?? ''
+  const reason = `นัด ${namedComplainantInput.name} ให้ถ้อยคำ`
+  t.is((await head.post(`${path}/complainant/opening`, {reason})).status, 200)
+  t.like((await sectionOf(head, path)).openings, [{reason: 'นัด นาง[ผู้ร้อง] ให้ถ้อยคำ'}])
+  t.notRegex(await dumpDatabaseJson(deps), /กล้าพูด/)
+})
