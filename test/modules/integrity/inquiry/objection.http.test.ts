@@ -173,3 +173,13 @@ test('a rejection of an objection that was signed after the deadline does not re
   await (await previewDocketCorrection(officer, correct, {onDay: '8/4/2570', reason: 'พิมพ์วันที่ผิด'})).confirm()
   t.deepEqual(await readState(), ['late', false])
 })
+
+test('a rejection that was signed in time but is entered weeks later brings the inquiry member back', async (t) => {
+  const {object, turnTo, night, fromPaper, opens, lawyer} = await posted(t)
+  const decision = {objection: await object('2027-03-22'), outcome: 'refused', words: 'ฟังไม่ขึ้น', letter: '220/2570'}
+  turnTo('2027-04-20')
+  await night()
+  t.deepEqual(await opens(lawyer), [false])
+  t.is((await fromPaper('objection-decided', {...decision, onDay: '5/4/2570'})).status, 303)
+  t.deepEqual(await opens(lawyer), [true])
+})

@@ -75,6 +75,18 @@ test('an order that removes the Chief of the Provincial Office raises an alert t
   t.is(await chiefs(), 1)
 })
 
+test('removing somebody who is not on the signed order restores the role that the order ended', async (t) => {
+  const {deps, hr, treasury, draft, enforce, page, chiefs} = await office(t)
+  const at = await draft({kind: 'resign'})
+  await hr.post(`${at}/lines`, {officialId: (await insertOfficialFromForm(deps, 2, treasury)).id})
+  await enforce(at)
+  t.is(await chiefs(), 0)
+  const removal = `${at}/correction/lines/${(await page(at)).lines[0].id}/removal`
+  const {version} = (await page(removal)).form
+  t.is((await hr.post(removal, {reason: 'ไม่มีชื่อในคำสั่ง', version: String(version)})).status, 303)
+  t.is(await chiefs(), 1)
+})
+
 test('withdrawing a departure does not restore a role that the administrator revoked', async (t) => {
   const {deps, as, hr, official, chiefs} = await office(t)
   const {id} = await deps.db
