@@ -1,11 +1,12 @@
 // Prepares an office file for PDF conversion: fixes what LibreOffice would misread, or detects that the file cannot be
 // converted faithfully.
+
+import {unzipParts, zipParts} from '#lib/zip'
 import {readXlsNumberFormats, toLibreOfficeFormat} from './convert-formats.ts'
 import {readXml} from './links/xml-tags.ts'
 import {freezeFormulas, hasPlaceholderResults} from './saved-values/formulas.ts'
 import {freezeOpenDocument} from './saved-values/open-document.ts'
 import {freezeWordFields} from './saved-values/word-fields.ts'
-import {unzipParts, zipParts} from './zip-parts.ts'
 
 /**
  * Matches content that cannot be converted faithfully: tracked changes (which make the text ambiguous), embedded text

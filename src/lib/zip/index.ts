@@ -2,7 +2,7 @@
 import {Readable} from 'node:stream'
 import {type Options, ZipFile} from 'yazl'
 
-export {unzipParts} from '../pdf/zip-parts.ts'
+export {maxInflatedBytes, unzipParts, zipParts} from './parts.ts'
 
 type ZipEntry = {name: string; content: Buffer | AsyncIterable<Uint8Array>; options?: Partial<Options>}
 

@@ -1,6 +1,5 @@
 // Shows a document as a print page or a Word file, in either kind of digits, from one template and one view model.
-import {setImmediate as yieldToOtherRequests} from 'node:timers/promises'
-import type {Deps} from '#core'
+import {type Deps, yieldToEventLoop} from '#core'
 import type {Day} from '#thai'
 import {type Ctx, layoutModel, type Page, parseQueryParams, show, translatorFor, wantsJson} from '#web'
 import {childElements, type DocumentElement, type DocumentNode, hasSecrecyMark, pageBreak} from './elements.ts'
@@ -181,7 +180,7 @@ export async function sendPrintOrWordDocument(
   const thaiByDefault = thaiDigits ?? (await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today()))
   const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
   const printable = await prepareDocumentForOutput(deps, main, thai)
-  await yieldToOtherRequests()
+  await yieldToEventLoop()
   // A confidential document gets a neutral title, because its real title may contain an accusation and would remain in
   // the browser history and downloads folder.
   const title = hasSecrecyMark(main) ? (model.secretTitle ?? secretTitle) : model.title
@@ -195,7 +194,7 @@ export async function sendPrintOrWordDocument(
       isLocal: deps.config.publicUrl === null,
     }
     const page = deps.render(view, {...model, title, layout: layoutModel(ctx, deps), sheet}, ctx.state.lang)
-    await yieldToOtherRequests()
+    await yieldToEventLoop()
     ctx.type = 'html'
     ctx.body = replaceDocumentInPageHtml(page, addCellLabels(restartPageNumbersPerDocument(printable)))
     return

@@ -4,7 +4,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {libreOfficeProfileXml} from '#lib/pdf/convert-profile.ts'
 import {removeLinks} from '#lib/pdf/links/remove-links.ts'
-import {unzipParts} from '#lib/pdf/zip-parts.ts'
+import {unzipParts} from '#lib/zip'
 import {
   buildOdtWithLinkedBackground,
   buildOdtWithPicture,

@@ -42,8 +42,10 @@ test('a large run of salary letters comes in parts, which together hold every le
     [true, false],
   )
   t.deepEqual(listAddressees(await readWordXml(await downloadBytes(hr, parts[1].wordHref))), printed[1])
-  for (const query of ['part=3', 'part=0', 'part=x', 'part=1.5', 'pool=none'])
+  for (const query of ['part=3', 'part=0', 'part=x', 'part=1.5'])
     t.is((await hr.get(`${round}/letters/print?${query}`)).status, 404, query)
+  for (const query of ['pool=none', 'unsent=maybe'])
+    t.is((await hr.get(`${round}/letters/print?${query}`)).status, 422, query)
 
   const {location} = await hr.post(`${round}/letters/parts`)
   await runJobsOrFail(t, deps)

@@ -2,7 +2,7 @@
 import {crc32, deflateSync, gzipSync} from 'node:zlib'
 import {CFB} from '@e965/xlsx'
 import {ImageRun, Paragraph, TextRun} from 'docx'
-import {unzipParts, zipParts} from '#lib/pdf/zip-parts.ts'
+import {unzipParts, zipParts} from '#lib/zip'
 import {buildTestWordFile} from './office.ts'
 
 type Parts = Record<string, string | Buffer>

@@ -2,7 +2,7 @@
 // record can start anywhere in a stream, so every byte offset is checked. A record's header has 8 bytes: 2 for its
 // version and instance fields, 2 for its type and 4 for its length.
 import {constants, inflateRawSync} from 'node:zlib'
-import {maxInflatedBytes} from '../zip-parts.ts'
+import {maxInflatedBytes} from '#lib/zip'
 import {rejectHiddenSvgLinks} from './hidden-svg.ts'
 import {LinkedContentError} from './linked-content.ts'
 

@@ -1,7 +1,7 @@
 // Rejects SVG with links that is hidden inside binary files. LibreOffice detects a picture's format from its content.
 // Any picture in a metafile or an old Office file could therefore really be an SVG, which can link to other files.
 import {constants, gunzipSync} from 'node:zlib'
-import {maxInflatedBytes} from '../zip-parts.ts'
+import {maxInflatedBytes} from '#lib/zip'
 import {LinkedContentError} from './linked-content.ts'
 
 const gzipSignature = '\x1f\x8b\x08'

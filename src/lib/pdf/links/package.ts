@@ -2,7 +2,7 @@
 // LibreOffice does not rely on their names either.
 import {posix} from 'node:path'
 import {gunzipSync, gzipSync} from 'node:zlib'
-import {maxInflatedBytes, unzipParts, zipParts} from '../zip-parts.ts'
+import {maxInflatedBytes, unzipParts, zipParts} from '#lib/zip'
 import {rejectHiddenSvgLinks} from './hidden-svg.ts'
 import {LinkedContentError} from './linked-content.ts'
 import {editXmlTagAttributes, readXml, type XmlAttribute, type XmlTag} from './xml-tags.ts'

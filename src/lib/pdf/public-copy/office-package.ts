@@ -1,7 +1,7 @@
 // Copies a Word, Excel or PowerPoint file for the public. The copy holds only the parts that the document uses and that
 // can be inspected, so properties, thumbnails, speaker notes and whatever else a program has added stay behind.
 import {posix} from 'node:path'
-import {unzipParts, zipParts} from '../zip-parts.ts'
+import {unzipParts, zipParts} from '#lib/zip'
 import type {Findings, PublicationObstacle} from './findings.ts'
 import {createDocumentRules, listHiddenWordStyles} from './office-rules.ts'
 import {

@@ -2,7 +2,7 @@
 // refer to, so properties, thumbnails, macros and earlier versions stay behind.
 import {posix} from 'node:path'
 import {columnName} from '#lib/sheets'
-import {unzipParts, zipParts} from '../zip-parts.ts'
+import {unzipParts, zipParts} from '#lib/zip'
 import type {Findings, PublicationObstacle} from './findings.ts'
 import {
   blankLocalPaths,

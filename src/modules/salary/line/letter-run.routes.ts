@@ -1,7 +1,7 @@
 // The print page of a round's salary letters, and the page that lists the parts of a large run.
 
 import {type Deps, recordReadAccess, type Translate} from '#core'
-import {notFound} from '#lib'
+import {pluckIds} from '#lib'
 import {showWithSignedCopies} from '#services/documents'
 import {scheduleJob} from '#services/jobs'
 import {fullName} from '#thai'
@@ -14,6 +14,7 @@ import {
   translatorFor,
   withQuery,
 } from '#web'
+import {choiceFilter, flagFilter, readFilters} from '#web/fields'
 import {assertRoundHasIssuedOrder} from '../order/notification.actions.ts'
 import {listRoundPools, salaryRoundEntity} from '../round/round.store.ts'
 import {exportLettersJobName, roundCrumbs, roundPath} from '../round/round.ts'
@@ -28,11 +29,11 @@ const partsPath = (id: string) => `${roundPath(id)}/letters/parts`
 async function loadRun(ctx: Ctx, deps: Deps) {
   const round = await createRecordByIdLoader(deps, salaryRoundEntity, 'edit')(ctx)
   assertRoundHasIssuedOrder(round)
-  const {pool, unsent} = parseQueryParams(ctx)
   const pools = await listRoundPools(deps.db, round.id)
-  if (pool && !pools.some(({id}) => id === pool)) throw notFound()
-  const selection = {poolId: pool || null, isUnsent: Boolean(unsent)}
-  return {round, pools, selection, query: {pool, unsent}, parts: await listLetterParts(deps.db, round.id, selection)}
+  const {pool, unsent} = readFilters(parseQueryParams(ctx), {pool: choiceFilter(pluckIds(pools)), unsent: flagFilter})
+  const selection = {poolId: pool ?? null, isUnsent: unsent ?? false}
+  const query = {pool, unsent: unsent ? 'yes' : undefined}
+  return {round, pools, selection, query, parts: await listLetterParts(deps.db, round.id, selection)}
 }
 
 type LetterRun = Awaited<ReturnType<typeof loadRun>>

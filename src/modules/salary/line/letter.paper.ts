@@ -1,7 +1,6 @@
 // The letter that notifies an official of their salary result. Each letter has its own page, to be folded and sealed.
 
-import {setImmediate as yieldToOtherRequests} from 'node:timers/promises'
-import {type Deps, type Reader, translator} from '#core'
+import {type Deps, type Reader, translator, yieldToEventLoop} from '#core'
 import {formatOrderNumber, formatPositionName, unitDirectory, withNamesOnDate} from '#modules/personnel'
 import {type DocumentBlock, documentCell, numericCell, textBlock} from '#services/approvals'
 import {
@@ -185,7 +184,7 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
   const findSignature = await createSalaryLetterSignatureFinder(deps, round)
   const letters = []
   for (const result of results) {
-    await yieldToOtherRequests()
+    await yieldToEventLoop()
     const {document, wording} = letterBody(round.unitId, result, days)
     const body = (await loadBodyWithCustomWording(db, wording, round.id, moment)) ?? document
     letters.push({

@@ -1,7 +1,6 @@
 // Applies the office's address, telephone, emblem and digits to its documents.
 
-import {setImmediate as yieldToOtherRequests} from 'node:timers/promises'
-import type {Deps, Reader} from '#core'
+import {type Deps, type Reader, yieldToEventLoop} from '#core'
 import {readSetting} from '#services/settings'
 import {type Day, replaceUnprintableCharacters} from '#thai'
 import type {DocumentBody} from '../body.ts'
@@ -80,13 +79,13 @@ export function renderDocumentForArchive(...input: Parameters<typeof startRender
 /** Like `renderDocumentForArchive`, but lets other requests run between the steps, because a document can be long. */
 export async function renderDocumentInSteps(...input: Parameters<typeof startRendering>): Promise<DocumentElement> {
   const {page, steps} = startRendering(...input)
-  await yieldToOtherRequests()
+  await yieldToEventLoop()
   let main = parseDocumentHtml(page)
   for (const step of steps) {
-    await yieldToOtherRequests()
+    await yieldToEventLoop()
     main = step(main)
   }
-  await yieldToOtherRequests()
+  await yieldToEventLoop()
   return main
 }
 

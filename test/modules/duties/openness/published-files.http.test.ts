@@ -3,7 +3,7 @@ import {read, utils, type WorkBook, type WorkSheet, write} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
 import {Document, ImageRun, Packer, Paragraph, TextRun} from 'docx'
 import {translator} from '#core'
-import {unzipParts} from '#lib/pdf/zip-parts.ts'
+import {unzipParts} from '#lib/zip'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {
   metadataAuthorName as author,
