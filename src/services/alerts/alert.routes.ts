@@ -16,6 +16,7 @@ import {
   translatorFor,
   validateRowSelection,
 } from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {alertColumnHeadings, alertRows} from './alert.page.ts'
 import {alertsToAcknowledge, canReadAlerts, listReadableAlerts} from './alert.store.ts'
 import {alertsPath} from './alert.ts'
@@ -27,7 +28,8 @@ const acknowledgedPath = `${alertsPath}?show=acknowledged`
 async function alertsPage(ctx: Ctx, deps: Deps, shown: FormViewContext) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const isOpen = parseQueryParams(ctx).show !== 'acknowledged'
+  const isOpen =
+    readFilters(parseQueryParams(ctx), {show: choiceFilter(['open', 'acknowledged'])}).show !== 'acknowledged'
   const before = readPageOffset(ctx)
   const all = await listReadableAlerts(deps, caller.ability, {isOpen})
   const own = isOpen ? pluckIds(await alertsToAcknowledge(deps, caller)) : []

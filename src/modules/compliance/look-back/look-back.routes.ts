@@ -7,6 +7,7 @@ import {scheduleJob} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {addDays, addYears, type Day} from '#thai'
 import {buildPager, type Ctx, field, formGroup, parseQueryParams, type Routes, readPageOffset, withQuery} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {loadCheckState} from '../check.store.ts'
 import {type DayRange, readDateQueryAndBuildForm, validateDateInRange} from '../day-choice.ts'
@@ -75,7 +76,8 @@ async function loadLookBackResults(ctx: Ctx, deps: Deps, reading: ResultViewCont
   const possible = pastResultComparisonViews.filter(
     (view) => ({differences: hasThen && hasNow, 'known-then': hasThen, 'known-now': hasNow})[view],
   )
-  const view = possible.find((each) => each === parseQueryParams(ctx).view) ?? possible[0]
+  const filters = readFilters(parseQueryParams(ctx), {view: choiceFilter(pastResultComparisonViews)})
+  const view = possible.find((each) => each === filters.view) ?? possible[0]
   const offset = readPageOffset(ctx)
   const rows = view
     ? await compareStoredAndRecalculatedResults(db, visible, day, view, {offset, limit: resultsPageSize + 1})

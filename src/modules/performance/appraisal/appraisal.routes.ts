@@ -7,6 +7,7 @@ import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
 import {type Ctx, formGroup, getPageViewerContext, loadRecordPanels, parseQueryParams, type Routes, show} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {reviewAppraisal} from './appraisal.actions.ts'
 import {type AppraisalContent, appraisalPage} from './appraisal.page.ts'
 import {appraisalDocument} from './appraisal.paper.ts'
@@ -134,7 +135,10 @@ const readPageCursor = (ctx: Ctx): string | null => {
 async function loadAssessments(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'assess', appraisalSegmentSubject)) throw forbidden()
-  const params = {done: parseQueryParams(ctx).show === 'done', after: readPageCursor(ctx)}
+  const params = {
+    done: readFilters(parseQueryParams(ctx), {show: choiceFilter(['done'])}).show === 'done',
+    after: readPageCursor(ctx),
+  }
   const rows = await listAppraisalSegmentsToAssess(deps.db, reader.ability, params)
   return appraisalsToAssessPage(rows, params, reader)
 }

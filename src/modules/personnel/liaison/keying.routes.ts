@@ -1,5 +1,6 @@
 // Pages that list what must be retyped into the external personnel systems DPIS and SEIS. They list orders, the lines
 // of one order, and mismatches for which Mukda has the correct value.
+
 import {type Action, can, canSome, type Deps, type Subject, type Translate} from '#core'
 import {notFound} from '#lib'
 import {formatDay, fullName} from '#thai'
@@ -17,6 +18,7 @@ import {
   translatorFor,
   validateRowSelection,
 } from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {officialsByIds, orders} from '../order/order.store.ts'
@@ -46,7 +48,7 @@ import {
 
 const views = ['toKey', 'keyed'] as const
 type View = (typeof views)[number]
-const viewOf = (ctx: Ctx): View => (parseQueryParams(ctx).view === 'keyed' ? 'keyed' : 'toKey')
+const viewOf = (ctx: Ctx): View => readFilters(parseQueryParams(ctx), {view: choiceFilter(views)}).view ?? 'toKey'
 
 export function externalEntryRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<View>(router, deps, {messages: 'liaison.keying'})

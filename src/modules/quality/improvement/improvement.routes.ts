@@ -21,6 +21,7 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {assessmentById, visibleAssessments} from '../assessment/assessment.store.ts'
 import {assessmentPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
@@ -297,7 +298,8 @@ async function readDuplicateOptions(ctx: Ctx, deps: Deps, {id, unitId}: Improvem
 async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ImprovementAction')) throw notFound()
-  const which: ShownList = parseQueryParams(ctx).show === 'closed' ? 'closed' : 'standing'
+  const which: ShownList =
+    readFilters(parseQueryParams(ctx), {show: choiceFilter(['standing', 'closed'])}).show ?? 'standing'
   const rows = await clearDepartedOwners(
     deps.db,
     await listVisibleImprovements(deps.db, ability, statesByList[which]),

@@ -13,7 +13,7 @@ import {
   type Routes,
   show,
 } from '#web'
-import {buildFieldError} from '#web/fields'
+import {buildFieldError, readFilters} from '#web/fields'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
 import {parseScoreBands} from './bands.ts'
 import {saveEditionChoice} from './edition-choice.actions.ts'
@@ -138,7 +138,9 @@ async function showStandards(ctx: Ctx, deps: Deps): Promise<void> {
   const [unit] = await listOwnAuditUnits(deps.db, reader.ability, 'inspect', 'StandardEvidence')
   const unitId = unit?.id ?? ''
   const inUse = await loadUnitStandardsEdition(deps.db, unitId, reader.today)
-  const edition = findStandardsEdition(parseQueryParams(ctx).edition ?? '') ?? inUse
+  const {edition = inUse} = readFilters(parseQueryParams(ctx), {
+    edition: (text) => findStandardsEdition(text) ?? undefined,
+  })
   const use = {
     isInUse: edition === inUse,
     usedFrom: (await readEditionChoice(deps.db, unitId, edition.edition))?.usedFrom ?? null,
