@@ -1,4 +1,4 @@
-import {type Caller, cachedQuery, can, canSome, type Deps, hasRole, type Reader, recordKinds} from '#core'
+import {type Caller, can, canSome, createRowPrecheck, type Deps, hasRole, type Reader, recordKinds} from '#core'
 import {readJson} from '#lib'
 import {
   appointConfirmerRemedy,
@@ -160,8 +160,8 @@ export async function filterVisibleComparisons(deps: Deps, caller: Caller, rows:
   return found
 }
 
-const waitingOpenComparisons = cachedQuery((db: Reader, _: object) =>
-  selectPaperComparisons(db).where('state', '=', 'waiting').where('secret', '=', 0),
+const mayHaveWaitingEntry = createRowPrecheck((db) =>
+  db.selectFrom('paperComparison').select('recordedBy').where('state', '=', 'waiting'),
 )
 
 /**
@@ -169,9 +169,10 @@ const waitingOpenComparisons = cachedQuery((db: Reader, _: object) =>
  * not learn that they exist. Their own pages say so to the recorder.
  */
 export const listStalledComparisons: StalledRequestLoader = async (deps, accountId) => {
+  const own = accountId === null ? {} : {recordedBy: accountId}
+  if (!(await mayHaveWaitingEntry(deps.db, own))) return []
   const stalled: StalledRequest[] = []
-  for (const row of await waitingOpenComparisons(deps.db, {})) {
-    if (accountId !== null && accountId !== row.recordedBy) continue
+  for (const row of await listPendingComparisons(deps.db, {secret: 0, ...own})) {
     const mayCompare = async (other: Pick<Caller, 'actor' | 'ability'>) =>
       (await comparingRole(deps, other, row)) !== undefined
     if (await hasConfirmerAmong(deps, scanVerifierRoles, mayCompare)) continue

@@ -3,6 +3,7 @@ import {
   approverOffices,
   cachedQuery,
   columnMatchesSearch,
+  createRowPrecheck,
   entity,
   type Reader,
   type SqlCondition,
@@ -43,6 +44,13 @@ export const listMandates = cachedQuery((db, {unitId, officialId}: {unitId?: str
     .$if(officialId !== undefined, (query) => query.where('account.officialId', '=', officialId ?? ''))
     .orderBy('mandate.fromDay', 'desc')
     .orderBy('mandate.id', 'desc'),
+)
+
+export const mayHaveUnconfirmedMandate = createRowPrecheck((db) =>
+  db
+    .selectFrom('mandate')
+    .select(['accountId', 'recordedBy'])
+    .where(({and}) => and({awaitsSecond: 1, confirmedAt: null})),
 )
 
 const latestFirst = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>

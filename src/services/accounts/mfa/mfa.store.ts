@@ -1,5 +1,5 @@
 // All queries on `account_factor`, and on the second-factor columns of `session`.
-import {cachedQuery, lockRow, type Reader, type Writer} from '#core'
+import {createRowPrecheck, lockRow, type Reader, type Writer} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {grantsInForce} from '../role-grant/role-grant.store.ts'
@@ -37,7 +37,7 @@ export const needsSecondFactorStep = async (db: Reader, accountId: string, {now,
   (await isSecondFactorRequired(db, accountId, today)) ||
   (await listRecentFactorResets(db, accountId, now)).some(({seenAt}) => seenAt === null)
 
-const accountsWithoutRecoveryCodes = cachedQuery((db: Reader, _: object) =>
+const mayLackRecoveryCodes = createRowPrecheck((db) =>
   db
     .selectFrom('accountFactor')
     .select('accountId')
@@ -45,8 +45,10 @@ const accountsWithoutRecoveryCodes = cachedQuery((db: Reader, _: object) =>
 )
 
 /** Whether the account has a second factor but no recovery code. */
-export const lacksRecoveryCodes = async (db: Reader, accountId: string): Promise<boolean> =>
-  (await accountsWithoutRecoveryCodes(db, {})).some((row) => row.accountId === accountId)
+export async function lacksRecoveryCodes(db: Reader, accountId: string): Promise<boolean> {
+  const factors = (await mayLackRecoveryCodes(db, {accountId})) ? await listAccountFactors(db, accountId) : []
+  return factors.length > 0 && !factors.some(({kind}) => kind === 'recovery')
+}
 
 export const insertFactors = (db: Writer, rows: AccountFactor[]) =>
   db.insertInto('accountFactor').values(rows).execute()

@@ -1,6 +1,23 @@
 // The requests of open accounts that wait for a second person, and the people who could be that person.
-import {cachedQuery, type Reader, type Role} from '#core'
+import {cachedQuery, createRowPrecheck, type Reader, type Role} from '#core'
 import {selectRoleHolders} from '../role-grant/role-grant.store.ts'
+
+/** Whether an account may have an unconfirmed request. It spares most users the queries below. */
+export const mayHaveWaitingRequest = createRowPrecheck((db, day) => {
+  const unconfirmed = {awaitsSecond: 1, confirmedAt: null}
+  const selectRecoveries = (table: 'accountLink' | 'accountFactorReset') =>
+    db
+      .selectFrom(table)
+      .select('accountId')
+      .where(({and}) => and(unconfirmed))
+      .where('expiresAt', '>', day)
+  return db
+    .selectFrom('roleGrant')
+    .select('accountId')
+    .where(({and}) => and({...unconfirmed, revokedAt: null}))
+    .union(selectRecoveries('accountLink'))
+    .union(selectRecoveries('accountFactorReset'))
+})
 
 export const listWaitingGrants = cachedQuery((db: Reader, {day}: {day: string}) =>
   db

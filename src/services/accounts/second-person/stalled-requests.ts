@@ -13,6 +13,7 @@ import {
   listWaitingFactorResets,
   listWaitingGrants,
   listWaitingLinks,
+  mayHaveWaitingRequest,
 } from './stalled-requests.store.ts'
 
 /**
@@ -73,6 +74,8 @@ function buildGrantCommand({
 export const listStalledAccountRequests: StalledRequestLoader = async (deps, accountId) => {
   const {db, clock} = deps
   const today = clock.today()
+  const utcDay = clock.now().slice(0, 10)
+  if (accountId !== null && !(await mayHaveWaitingRequest(db, {accountId}, utcDay))) return []
   const eligibility = new Map<string | null, Promise<boolean>>()
   const isEligible = ({actor}: Pick<Caller, 'actor'>) =>
     eligibility.getOrInsertComputed(actor.accountId, () => isEligibleSecondPerson({db, actor, today}))
@@ -96,7 +99,7 @@ export const listStalledAccountRequests: StalledRequestLoader = async (deps, acc
     ],
   ] as const
   for (const [key, list, buildCommand] of recoveries)
-    for (const row of await list(db, {day: clock.now().slice(0, 10)})) {
+    for (const row of await list(db, {day: utcDay})) {
       if (!isWanted(row) || row.expiresAt <= clock.now()) continue
       const mayConfirm = async ({ability, actor}: Pick<Caller, 'actor' | 'ability'>) =>
         can(ability, 'confirm', 'AccountLink', row) &&
