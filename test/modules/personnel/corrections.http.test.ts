@@ -186,7 +186,10 @@ test('a unit merger can be withdrawn, and then so can the moves of its positions
   t.is(await submitWithReason(hr, `${at}/mistake`, {manner: 'withdraw'}), 303)
   t.like((await page(at)).unit, {closedOn: null})
   t.is((await page(at)).states.length, 1)
-  t.is(await submitWithReason(hr, `/personnel/positions/${id}/mistake`, {manner: 'withdraw'}), 303)
+  const withdraw = (reason: string) =>
+    submitWithReason(hr, `/personnel/positions/${id}/mistake`, {manner: 'withdraw', reason})
+  t.is(await withdraw('ก'.repeat(256)), 422)
+  t.is(await withdraw('ก'.repeat(255)), 303)
   t.is(await withdrawLatest(desk, 'officialPosting'), 303)
   t.like(await file(), {unitId: treasury, positionId: id})
 })

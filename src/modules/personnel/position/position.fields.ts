@@ -2,6 +2,7 @@ import type {Problem} from '#lib'
 import {field, type Input, toUntranslatedOptions, type VersionedInput} from '#web'
 import {buildFieldError, optionalChoice, requiredChoice, requiredIdentifierNumber} from '#web/fields'
 import {changeOrCorrectionOptions} from '../fields.ts'
+import {latestChangeCorrectionFields} from '../latest-change.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
 import {administrationLevels} from './position.ts'
 import {isLevelOfPositionType, levelRank, positionLevels, positionTypes} from './position-level.ts'
@@ -50,6 +51,12 @@ export const positionChangeFields = {
   }),
   since: field.date({label: 'position.since', help: 'position.help.sinceChange', optional: true}),
   reason,
+}
+
+/** The reason is stored with the position's state, whose column holds 255 characters. */
+export const positionMistakeFields = {
+  ...latestChangeCorrectionFields,
+  reason: field.textarea(255, {label: 'paperRecord.field.reason', rows: 2}),
 }
 
 /** The date and reason fields for freezing, unfreezing or abolishing a position. */

@@ -16,7 +16,7 @@ import {
   translatorFor,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {describeLatestChange, latestChangeCorrectionFields, validateLatestChangeCorrection} from '../latest-change.ts'
+import {describeLatestChange, validateLatestChangeCorrection} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
 import {
   createUnitExportEventBuilder,
@@ -35,6 +35,7 @@ import {
 import {
   newPositionFields,
   positionChangeFields,
+  positionMistakeFields,
   positionStatusChangeFields,
   validatePositionLevels,
 } from './position.fields.ts'
@@ -209,7 +210,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
     path: `${positionRoutePath}/mistake`,
     wording: 'personnel.mistake',
     ...correctionForm(deps, positionChangeCorrection),
-    fields: latestChangeCorrectionFields,
+    fields: positionMistakeFields,
     check: validateLatestChangeCorrection,
     async follows(db, {id}, t) {
       const state = await loadLatestPositionState(db, id)
