@@ -80,7 +80,13 @@ test('withdrawing a notification removes it from every petitioner’s tracking p
   const matter = await sorted()
   const other = await enter({}, {...samplePetitioner, name: 'นายสมปอง ทองดี', phone: null})
   await take(matter, 'joining', {ids: [other.id]})
-  await take(matter, 'telling', {what: 'result', way: 'letter', words: 'หนี้ของท่านได้รับการพักชำระ', letter: 'มห 1/11'})
+  await take(matter, 'telling', {
+    what: 'result',
+    way: 'letter',
+    words: 'หนี้ของท่านได้รับการพักชำระ',
+    letter: 'มห 1/11',
+    toAll: 'yes',
+  })
   await take(other, 'parting', {reason: centreCorrectionReason})
   const [{correct, withdraw, letter, copy}] = (await matter.page()).sections.aside.find(({view}: {view: string}) =>
     view.includes('telling'),

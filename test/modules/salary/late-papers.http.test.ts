@@ -239,6 +239,7 @@ test('the paying office’s list states each amount once, counts arrears through
   await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
   t.regex((await paid()).หมายเหตุ, /ต้องแก้ไข/)
   await amend()
+  t.like(await paid(), {ตกเบิกหรือเรียกคืนจากการแก้ไข: 4000})
   await save(`${round}/payer`)
   await ordered(people.เอก.id, 'salary', '1/3/2570', {toSalary: '28600'})
   const id = (await amend())?.split('/').at(-1) ?? ''

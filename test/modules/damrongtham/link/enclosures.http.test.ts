@@ -52,8 +52,8 @@ test('an enclosed photo reaches the agency on its page, by email and in print, w
 
 test('enclosures are rejected if they are unreviewed, cannot be sanitised, belong to another matter or name a secret petitioner', async (t) => {
   const {matter, chosen, attach, officer, district, sorted} = await withPhoto(t, {petitionerKind: 'secret'})
-  const wrong = (fields: object) =>
-    listRejectedCorrectionFields(officer, `${matter.address}/links/new`, {
+  const wrong = (fields: object, {address} = matter) =>
+    listRejectedCorrectionFields(officer, `${address}/links/new`, {
       ...referralLetterInput,
       agencyId: district,
       ...chosen,
@@ -64,7 +64,8 @@ test('enclosures are rejected if they are unreviewed, cannot be sanitised, belon
     'filesChecked',
     'title',
   ])
-  t.deepEqual(await wrong({fileIds: await attach('เสีย.jpg', sampleFileBytes.jpeg)}), ['fileIds'])
+  const named = await sorted()
+  t.deepEqual(await wrong({fileIds: await attach('เสีย.jpg', sampleFileBytes.jpeg, named)}, named), ['fileIds'])
   t.deepEqual(await wrong({fileIds: await attach('อื่น.png', sampleFileBytes.png, await sorted())}), ['fileIds'])
 })
 
