@@ -15,6 +15,16 @@ const downloadPattern = /\/([\w-]+\.(xlsx|csv)|print)$/
 /** Parameters that select no records: paging, order, layout, and text that is searched for. */
 const notFilters = /^(after|before|below|skip|page|sort|panel|layout|lang|as|digits|copy|q|is\..*)$/
 
+/** The combinations of a page and a parameter that are left out, with the reason. */
+const exceptions: [RegExp, string][] = [
+  [/^\/ counted$/, 'a queue that has become empty leads to all tasks'],
+  [/^\/audit\/matrix-library subject$/, 'a subject without rows leads to the first subject, which the page names'],
+  [/^\/indicators year$/, 'the list of one’s own indicators has no filter, but the links of its tabs have a year'],
+  [/^\/recorded-later\/print /, 'the monthly sheet takes only a month'],
+  [/^\/personnel\/officials\/retirements\/print (from|to)\./, 'the announcement is always of a whole year'],
+]
+const isException = (path: string, name: string) => exceptions.some(([pattern]) => pattern.test(`${path} ${name}`))
+
 function listParameters(path: string, html: string): string[] {
   const text = html.replaceAll('&#x3D;', '=').replaceAll('&amp;', '&')
   const links = [...text.matchAll(/href="([^"?]*)\?([^"#]*)/g)]
@@ -58,7 +68,7 @@ onceOf(test)(
         const names = await findParameters(client, path, page.text, paths.includes(`${path}/filters`))
         const downloads = paths.filter((each) => each !== path && each.replace(downloadPattern, '') === path)
         const usual = names.length > 0 && (await client.getJson(path)).json()
-        for (const name of names) {
+        for (const name of names.filter((each) => !isException(path, each))) {
           const query = `?${new URLSearchParams({[name]: invalidValue})}`
           const answer = await client.getJson(path + query)
           if (answer.status === 200) {
@@ -67,7 +77,9 @@ onceOf(test)(
             if (isDropped) faults.push(`${path} drops ${name}`)
           } else if (![404, 422].includes(answer.status)) faults.push(`${path}${query} answers ${answer.status}`)
           else
-            for (const download of downloads.filter((each) => !each.endsWith('example.xlsx'))) {
+            for (const download of downloads.filter(
+              (each) => !each.endsWith('example.xlsx') && !isException(each, name),
+            )) {
               const {status} = await client.get(download + query)
               if (status === answer.status) refusedDownloads.add(download)
               else if (status < 400 || status >= 500) faults.push(`${download} answers ${status} for ${name}`)

@@ -4,7 +4,7 @@ import {isAfterLastServiceDay, loadFormerUnitNames, loadLastServiceDayLookup} fr
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import type {Ctx} from '#web'
-import {readYearFilter} from '#web/fields'
+import {choiceFilter, readFilters, readYearFilter} from '#web/fields'
 import {listEngagementFiscalYears, listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
@@ -12,7 +12,7 @@ import {listAuditorsInPeriod, visibleAuditors} from '../auditor/auditor.store.ts
 import type {ScheduleData} from './schedule.page.ts'
 import {listAuditorAbsences, listSchedulableEngagements} from './schedule.store.ts'
 import {listUnitSlots} from './slot.store.ts'
-import {fiscalYearSpan} from './working-time.ts'
+import {fiscalYearSpan, listFiscalYearMonths} from './working-time.ts'
 
 /**
  * Resolves the user's audit unit and the requested fiscal year.
@@ -23,6 +23,12 @@ export async function resolveScheduleRequest(ctx: Ctx, {db, clock}: Deps) {
   if (!canSome(ability, 'read', 'AuditUnit')) throw notFound()
   const unit = await requireOwnAuditUnit(db, ability, 'read', 'AuditUnit')
   const year = readYearFilter(ctx.query) ?? fiscalYearOf(clock.today())
+  if (ctx.method === 'GET')
+    readFilters(ctx.query, {
+      month: choiceFilter(listFiscalYearMonths(year).map(({key}) => key)),
+      by: choiceFilter(['auditor', 'agency']),
+      view: choiceFilter(['timeline', 'table']),
+    })
   return {ability, unit, year, span: fiscalYearSpan(year)}
 }
 

@@ -13,7 +13,6 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {choiceFilter, readFilters} from '#web/fields'
 import {addDestroyedDataNotice, hasDestroyedEngagements} from '../../disposal/gap.store.ts'
 import {listEngagementFiscalYears} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {listUnfinishedEarlierAudits} from '../../fieldwork/engagement/still-open.ts'
@@ -43,7 +42,6 @@ import {slotRoutes} from './slot.routes.ts'
 import {schedulePath, scheduleYearPath} from './slot.ts'
 import {buildScheduleTimeline} from './timeline/timeline.page.ts'
 import {parseTimelineView, slotToTimelineEntry} from './timeline/timeline.ts'
-import {listFiscalYearMonths} from './working-time.ts'
 
 const absenceRoute = `${auditorAbsencesPath}/:leave`
 
@@ -137,7 +135,6 @@ async function showSchedule(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = getPageViewerContext(ctx, deps)
   const {t} = reader
   const query = parseQueryParams(ctx)
-  readFilters(query, {month: choiceFilter(listFiscalYearMonths(read.year).map(({key}) => key))})
   const since = {unitId: read.unitId, from: fiscalYearStart(read.year)}
   const page = {
     ...(await addDestroyedDataNotice(schedulePage(read, reader), deps.db, since, t)),

@@ -3,6 +3,7 @@ import {conflict, notFound} from '#lib'
 import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, wantsJson, withQuery} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {formatWeight} from '../../decimal.ts'
 import {listAnnouncementNumberConfirmations} from '../../round/announcement-number.ts'
 import {appraisalsCrumb, formatAppraisalRoundName, parseRatingBands, roundSubject} from '../../round/round.ts'
@@ -96,6 +97,8 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
   const {round, asked: params} = reading
   if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('honours', reading.reader)}
   const honours = (await findTopRatingsAnnouncement(db, round.id)) ?? null
+  const knownGrades = [...publishedGrades, ...parseRatingBands(round).map(({grade}) => grade)]
+  readFilters({grade: params.grade}, {grade: choiceFilter(knownGrades)})
   const grade = publishedGrades.find((each) => each === params.grade) ?? publishedGrades[0]
   const canEdit = can(ability, 'edit', roundSubject, round)
   const after = params.after === null ? null : await findTopRatedListCursor(db, round.id, params.after)

@@ -157,14 +157,14 @@ test('a proposed schedule moves planned audits to make room for a specially orde
 
 test('the proposal explains why an audit cannot be scheduled, and reports an invalid start date at its field', async (t) => {
   const {chief} = await setUpUnscheduledEngagement(t)
-  const from = (day: string) => readPageJson(chief, `${scheduleProposal2571Path}&from=${day}&month=x&by=x`)
+  const from = (day: string) => readPageJson(chief, `${scheduleProposal2571Path}&from=${day}`)
   const late = await from('27/12/2570')
   t.is(late.items[0].personDays + late.unfit[0].missing, 30)
   t.regex(late.unfit[0].reasons[0], /ไม่มีวันว่างเหลือ/)
   t.regex((await from('1/1/2571')).unfit[0].reasons[0], /ไม่มีวันทำการเหลือ/)
   for (const day of ['31/2/2571', '1/10/2571'])
     t.like((await from(day)).anew.form, {fields: {from: {value: day}}, errors: {length: 1}})
-  for (const year of ['2401', '2699', 'x'])
+  for (const year of ['2401', '2699'])
     t.is((await chief.client.get(`/audit/schedule/proposal?year=${year}`)).status, 200)
 })
 
