@@ -58,6 +58,7 @@ const untold: Reasons = {
     'workingPaper.sample workingPaper.ledgerResults workingPaper.tickSheets ledgerResult.* officialEntry.details ' +
     'appraisalRound.probationResultsWeight appraisalRound.probationBehaviourWeight ' +
     'committeeMember.office hitExplanation.*',
+  'repeats the lines of the background as hashes': 'agendaItem.generatedLines',
   'is saved while somebody types; the event of the minutes tells it': 'agendaItem.discussion',
   'is for the person and his assessor; the result is told': 'appraisalItem.selfScore appraisalShare.selfComment',
   'would tell who came to the Damrongtham centre': 'petitioner.*',
