@@ -186,8 +186,8 @@
 -- 0200-finding-category
 -- 0201-access-follows-records
 -- 0202-public-copies
--- 0204-letters-to-each-agency
--- 0207-generated-lines
+-- 0203-letters-to-each-agency
+-- 0204-generated-lines
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),

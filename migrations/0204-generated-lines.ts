@@ -13,7 +13,7 @@ export async function up(db: AnyDatabase) {
     await db.deleteFrom('job').where('slot', '=', kind).execute()
     await db
       .insertInto('job')
-      .values({id: `01MAMB0000000000000000207${at}`, kind, slot: kind, ...waiting})
+      .values({id: `01MAMB0000000000000000204${at}`, kind, slot: kind, ...waiting})
       .execute()
   }
 }
