@@ -16,7 +16,13 @@ import {
 } from './agency-letter.ts'
 import {distributionPath, type IssuedDocumentKind} from './distribution.ts'
 
-type AgencyDocument = {agency: string; note: string | null; links: {label: string; href: string}[]}
+/** `entryId` is the letter's entry in the distribution list, once it has been sent. */
+type AgencyDocument = {
+  agency: string
+  entryId: string | null
+  note: string | null
+  links: {label: string; href: string}[]
+}
 export type AgencyDocuments = Record<IssuedDocumentKind, AgencyDocument[]>
 
 /** Builds the rows by type of document. A type has none if only the audited agency gets it. */
@@ -28,20 +34,19 @@ export async function loadAgencyDocuments(
   const isOpen = !isEngagementClosedOrCancelled(engagement)
   const leads = isOpen && can(ability, 'lead', 'Engagement', engagement) && engagement.draftIssuedOn !== null
   const works = isOpen && can(ability, 'work', 'Engagement', engagement)
-  const toRow = ({agencyName}: AgencyLetter, note: string | null, links: Record<string, string | false>) => ({
+  const toRow = ({agencyName, entry}: AgencyLetter, links: Record<string, string | false>) => ({
     agency: agencyName,
-    note,
+    entryId: entry?.id ?? null,
+    note: entry ? null : t('agencyLetter.unsent'),
     links: Object.entries(links).flatMap(([name, href]) => (href ? {label: t(`agencyLetter.link.${name}`), href} : [])),
   })
-  const describe = ({entry}: AgencyLetter) =>
-    entry ? t('agencyLetter.sent', {letter: entry.letter, day: entry.sentOn}) : t('agencyLetter.unsent')
   const ifSeveral = (letters: AgencyLetter[]) => (letters.length > 1 ? letters : [])
   const results = ifSeveral(await listResultLetters(db, engagement))
   return {
     notice: [],
     'draft-report': ifSeveral(await listDraftLetters(db, engagement)).map((letter) => {
       const changes = leads && !isFirstAgencyLetter(letter)
-      return toRow(letter, describe(letter), {
+      return toRow(letter, {
         print: draftLetterPrintPath(letter),
         record: changes && !letter.entry && draftLetterSendingPath(letter),
         correct: changes && Boolean(letter.entry) && draftLetterCorrectionPath(letter),
@@ -51,17 +56,16 @@ export async function loadAgencyDocuments(
       const form = isFirstAgencyLetter(letter)
         ? `${distributionPath(engagement.id)}/report/new`
         : resultLetterSendingPath(letter)
-      return toRow(letter, describe(letter), {
+      return toRow(letter, {
         print: resultLetterPrintPath(letter),
         record: works && !letter.entry && form,
       })
     }),
     'follow-up-report': results
       .filter(({findings}) => findings.length > 0)
-      .map((letter) =>
-        toRow(letter, null, {
-          extract: withQuery(`${engagementPath(engagement.id)}/follow-up/print`, {agency: letter.agencyId}),
-        }),
-      ),
+      .map((letter) => {
+        const extract = withQuery(`${engagementPath(engagement.id)}/follow-up/print`, {agency: letter.agencyId})
+        return {...toRow(letter, {extract}), entryId: null, note: null}
+      }),
   }
 }

@@ -13,6 +13,7 @@ import {
   parseQueryParams,
   type Routes,
 } from '#web'
+import {engagementCorrectionFields} from '../engagement/engagement.fields.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {loadResponseDueWidgets, responseDueField} from '../engagement/response-deadline.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
@@ -98,13 +99,14 @@ export function agencyLetterRoutes(router: Routes, deps: Deps): void {
     reads: common.reads,
     lead: ({letter}) => common.lead(letter),
     page: ({letter}) => common.page(letter),
-    fields: {...fields, responseDueOn: responseDueField, reason: correctionReason},
+    // As for the first letter, the due date is the one that the letter states, and does not move with the letter's date.
+    fields: {...fields, responseDueOn: engagementCorrectionFields.responseDueOn, reason: correctionReason},
+    adapt: ({letter}) => (findStatedResponseDueDate(letter) ? {} : {responseDueOn: null}),
     values: ({entry, letter}) => ({
       onDay: entry.sentOn,
       letter: entry.letter,
       responseDueOn: findStatedResponseDueDate(letter),
     }),
-    widgets: () => loadResponseDueWidgets(deps),
   })
   form('result', {
     path: `${reportRoute}/letter/sending`,

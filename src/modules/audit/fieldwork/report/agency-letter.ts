@@ -161,6 +161,15 @@ export async function listResultLetters(db: Reader, engagement: EngagementRow): 
 }
 
 /**
+ * Whether an engagement's decided report concerns several agencies. The governor's comment on such a report may be about
+ * any of them, so an agency gets the comment only if an author adds it to the text of that agency's letter.
+ */
+export async function isReportForSeveralAgencies(db: Reader, engagementId: string): Promise<boolean> {
+  const engagement = await engagementById(db, engagementId)
+  return engagement !== undefined && (await listResultLetters(db, engagement)).length > 1
+}
+
+/**
  * Whether an archived letter is known to hold only its addressee's findings and orders. Such a letter has `agencyId` in
  * its view model. Letters of earlier releases printed those of all agencies.
  */

@@ -130,7 +130,10 @@ export const coveringLetter: DocumentTemplate = {
             orders,
             await listEngagementFindings(db, engagement.id),
           )),
-          ...buildLabelledDocumentBlocks(hasOrders ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น', report.governorWords),
+          ...buildLabelledDocumentBlocks(
+            hasOrders ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น',
+            isShared ? null : report.governorWords,
+          ),
         ],
       },
       optional: {

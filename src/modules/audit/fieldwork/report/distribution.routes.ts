@@ -22,6 +22,7 @@ import {engagementsPath, isEngagementClosedOrCancelled} from '../engagement/enga
 import type {DistributionTable} from '../engagement/tables.ts'
 import {loadInspectableEngagement} from '../team/finding-access.ts'
 import {type AgencyDocuments, loadAgencyDocuments} from './agency-letter.page.ts'
+import {listResultLetters} from './agency-letter.ts'
 import {coveringLetter, coveringLetterPath, findReportSentToAgency} from './covering-letter.paper.ts'
 import {distributionWithdrawal, recordDistribution} from './distribution.actions.ts'
 import {
@@ -83,10 +84,8 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       questions: async (read, input) => (read.numbersLetter ? signedLetter.questions(read, input) : []),
     },
     widgets: ({usual}) => ({recipients: usual.length > 0 ? {options: buildOfficeDefinedOptions(usual)} : null}),
-    async values({engagement, paper, usual, numbersLetter}) {
-      const sent = (await listDistributions(deps.db, engagement.id)).filter((row) => row.paper === paper)
-      const received = sent.map(({recipient}) => recipient)
-      const waiting = notYetReceived(usual, received)
+    async values({engagement, paper, numbersLetter}) {
+      const waiting = await listWaitingRecipients(deps, engagement, paper)
       return {recipients: numbersLetter ? proposeLetterRecipients(waiting, engagement) : waiting, way: 'letter'}
     },
     page: ({id, engagement, paper, numbersLetter}, t) => ({
@@ -120,14 +119,13 @@ async function documentToSend(ctx: Ctx, deps: Deps) {
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const engagement = await loadInspectableEngagement(ctx, deps)
-  const today = deps.clock.today()
-  const usual = new Map<IssuedDocumentKind, string[]>()
+  const waitingByKind = new Map<IssuedDocumentKind, string[]>()
   for (const documentKind of issuedDocumentKinds)
-    usual.set(documentKind, await readSetting(deps.db, usualRecipientsSettingKey(documentKind), today))
+    waitingByKind.set(documentKind, await listWaitingRecipients(deps, engagement, documentKind))
   const rows = await listDistributions(deps.db, engagement.id)
   const reader = getPageViewerContext(ctx, deps)
   return distributionPage(
-    {engagement, rows, usual, agencies: await loadAgencyDocuments(deps.db, engagement, reader)},
+    {engagement, rows, waitingByKind, agencies: await loadAgencyDocuments(deps.db, engagement, reader)},
     reader,
   )
 }
@@ -149,7 +147,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 type DistributionPageData = {
   engagement: EngagementRow
   rows: DistributionTable[]
-  usual: ReadonlyMap<IssuedDocumentKind, string[]>
+  waitingByKind: ReadonlyMap<IssuedDocumentKind, string[]>
   agencies: AgencyDocuments
 }
 
@@ -165,14 +163,23 @@ export const proposeLetterRecipients = (usual: readonly string[], {agencyName}: 
 
 /**
  * Returns the default recipients to whom a document has not been sent yet. Names are matched by prefix, because the
- * default list omits the province's name that a recorded recipient may end with.
+ * default list omits the province's name that a recorded recipient may end with. A letter with one agency's part is not
+ * the copy that the same agency gets as a default recipient.
  */
-const notYetReceived = (named: readonly string[], received: readonly string[]): string[] =>
-  named.filter((name) => !received.some((recipient) => recipient.startsWith(name)))
+async function listWaitingRecipients({db, clock}: Deps, engagement: EngagementRow, paper: IssuedDocumentKind) {
+  const sent = (await listDistributions(db, engagement.id)).filter((row) => row.paper === paper && !row.letterId)
+  const [first, ...further] = paper === 'report' ? await listResultLetters(db, engagement) : []
+  const copies = sent.filter(({id}) => further.length === 0 || id !== first?.entry?.id)
+  const includes = (rows: DistributionTable[], name: string) => rows.some(({recipient}) => recipient.startsWith(name))
+  const waiting = (await readSetting(db, usualRecipientsSettingKey(paper), clock.today())).filter((name) =>
+    name === auditeePlaceholder ? !includes(sent, engagement.agencyName) : !includes(copies, name),
+  )
+  return resolveUsualRecipients(waiting, engagement)
+}
 
 /** Builds the page of an engagement's distribution list (`/audit/engagements/:id/distribution`). */
 function distributionPage(
-  {engagement, rows, usual, agencies}: DistributionPageData,
+  {engagement, rows, waitingByKind, agencies}: DistributionPageData,
   {ability, lang, t}: PageViewerContext,
 ) {
   const path = distributionPath(engagement.id)
@@ -182,19 +189,17 @@ function distributionPage(
     const sent = rows.filter((row) => row.paper === documentKind)
     const open =
       since !== null && works && (!isEngagementClosedOrCancelled(engagement) || documentKind === 'follow-up-report')
-    const waiting = notYetReceived(
-      resolveUsualRecipients(usual.get(documentKind) ?? [], engagement),
-      sent.map(({recipient}) => recipient),
-    )
+    const waiting = waitingByKind.get(documentKind) ?? []
     return {
       paper: documentKind,
       label: t(`distribution.paper.${documentKind}`),
       issued: since !== null,
-      agencies: agencies[documentKind],
+      agencies: agencies[documentKind].filter(({entryId}) => entryId === null),
       // A follow-up report has no issue date, because it is generated again each time it is sent.
       issuedOn: since === null || documentKind === 'follow-up-report' ? null : formatDay(since, lang, 'long'),
       rows: sent.map((row) => ({
         recipient: row.recipient,
+        links: agencies[documentKind].find(({entryId}) => entryId === row.id)?.links ?? [],
         mistake:
           works && row !== findAutomaticDistributionEntry(rows, documentKind)
             ? `${path}/${documentKind}/${row.id}/mistake`

@@ -10,6 +10,7 @@ import {listEffectiveFollowUps} from '../../follow-up/finding/follow-up/follow-u
 import {isFindingInFollowUp, isGovernorOrderEntry} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
+import {isReportForSeveralAgencies} from './agency-letter.ts'
 import {calculateOrderEffectOnFinding, effectiveOrderDueDate} from './order.ts'
 import type {GovernorDueDateInput} from './report.fields.ts'
 import {listEngagementReports, listReportOrders, ordersOnAuditReports} from './report.store.ts'
@@ -27,12 +28,13 @@ export async function applyGovernorOrdersToFindings(
 ): Promise<void> {
   const report = (await listEngagementReports(tx.db, engagementId)).find(isReportDecided)
   const signedOrders = report?.state === 'ordered' ? await listReportOrders(tx.db, report.id) : []
+  const comment = (await isReportForSeveralAgencies(tx.db, engagementId)) ? null : report?.governorWords
   for (const {id} of only ?? (await listEngagementFindings(tx.db, engagementId))) {
     const finding = await findings.locked(tx, id, null)
     const effect = await calculateOrderEffectOnFinding(tx.db, finding, signedOrders, onDay)
     if (!effect) continue
     const {own, newDueOn, dueOn, extendedTo: day} = effect
-    const words = own.length > 0 ? [...own.map(({what}) => what), report?.governorWords ?? ''].join('\n').trim() : ''
+    const words = own.length > 0 ? [...own.map(({what}) => what), comment ?? ''].join('\n').trim() : ''
     const kind = own.length > 0 ? 'ordered' : 'order-lifted'
     const more = day && kind === 'ordered' ? {alert: {key: 'followUp.alert.orderExtended', values: {day}}} : {}
     await saveFollowUp(tx, finding, kind, {onDay, words, newDueOn}, dueOn ? {dueOn} : {}, more)

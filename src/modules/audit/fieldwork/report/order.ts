@@ -10,8 +10,9 @@ import {
   isFindingInFollowUp,
   isGovernorOrderEntry,
 } from '../../follow-up/finding/follow-up/follow-up.ts'
-import type {FindingTable, ProposedAgencyOrderTable} from '../../follow-up/finding/tables.ts'
-import type {ReportOrderRow} from './report.store.ts'
+import type {FindingTable, FollowUpTable, ProposedAgencyOrderTable} from '../../follow-up/finding/tables.ts'
+import {isReportForSeveralAgencies} from './agency-letter.ts'
+import {listEngagementReports, type ReportOrderRow} from './report.store.ts'
 import {isOrderAboutFinding} from './report.ts'
 
 export const effectiveOrderDueDate = ({writtenDay, byWhen}: ProposedAgencyOrderTable): Day | null =>
@@ -49,6 +50,22 @@ export async function calculateOrderEffectOnFinding(
   const isOvertaken = onDay && setter && setter.onDay > onDay && (finding.dueOn ?? '') > (newDueOn ?? '')
   const extendedTo = isOvertaken && setter.kind === 'extension-granted' ? finding.dueOn : null
   return {own, newDueOn, extendedTo, dueOn: isOvertaken ? null : newDueOn}
+}
+
+/**
+ * Removes the governor's comment from a finding's follow-up if the report concerns several agencies. An entry ends with
+ * the comment if an earlier release wrote it, or if the report concerned only one agency at the time.
+ */
+export async function omitSharedComment(db: Reader, {engagementId}: FindingTable, steps: FollowUpTable[]) {
+  if (!engagementId || !steps.some(isGovernorOrderEntry) || !(await isReportForSeveralAgencies(db, engagementId)))
+    return steps
+  const endings = (await listEngagementReports(db, engagementId))
+    .flatMap(({governorWords}) => (governorWords ? `\n${governorWords.trimEnd()}` : []))
+    .sort((one, other) => other.length - one.length)
+  return steps.map((step) => {
+    const ending = isGovernorOrderEntry(step) && endings.find((each) => step.words.endsWith(each))
+    return ending ? {...step, words: step.words.slice(0, -ending.length)} : step
+  })
 }
 
 /**

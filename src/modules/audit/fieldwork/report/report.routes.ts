@@ -317,6 +317,9 @@ async function showCoveringLetter(ctx: Ctx, deps: Deps): Promise<void> {
     const forSigner = printed[at]?.text
     return forSigner ? {...note, forSigner} : note
   })
+  const comment = (await listEngagementReports(deps.db, id)).find(isReportDecided)?.governorWords
+  if (drafting && comment && letters.length > 1)
+    since.push({text: t('agencyLetter.commentOmitted'), href: `${engagementReportPath(id)}#orders`})
   if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', id)))
   if (drafting || (await findLastEditionNumber(deps.db, coveringLetter.name, about)) === 0)
     since.push({text: t(drafting ? 'coveringLetter.unsent' : 'coveringLetter.notArchived'), href: distributionPath(id)})

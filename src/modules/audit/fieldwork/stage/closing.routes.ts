@@ -27,7 +27,7 @@ import {isFirstAgencyLetter, listUnsentResultLetters, resultLetterSendingPath} f
 import {coveringLetter, coveringLetterPath} from '../report/covering-letter.paper.ts'
 import {recordDistribution} from '../report/distribution.actions.ts'
 import {proposeLetterRecipients, resolveUsualRecipients} from '../report/distribution.routes.ts'
-import {usualRecipientsSettingKey} from '../report/distribution.ts'
+import {distributionPath, usualRecipientsSettingKey} from '../report/distribution.ts'
 import {distributionFields} from '../report/report.fields.ts'
 import {engagementReportPath} from '../report/report.ts'
 import {currentEngagementVersion, runActionsCollectingErrors} from './compose.ts'
@@ -84,12 +84,20 @@ async function load(read: EngagementForStageForm, deps: Deps) {
       ...finding,
       needsFile: finding.verifiedOn === null && !(await hasAgencyEvidence(deps.db, finding.id)),
     })
-  const isSent = isReportSent(file)
+  const unsent = await listUnsentResultLetters(deps.db, engagement)
+  const isSent = isReportSent(file) && !unsent.some(isFirstAgencyLetter)
   const usual = resolveUsualRecipients(
     await readSetting(deps.db, usualRecipientsSettingKey('report'), deps.clock.today()),
     engagement,
   )
-  return {...read, findings, isSent, usual, version: calculateCombinedVersion(engagement.version, isSent, findings)}
+  return {
+    ...read,
+    findings,
+    isSent,
+    unsent,
+    usual,
+    version: calculateCombinedVersion(engagement.version, isSent, findings),
+  }
 }
 
 export function engagementClosingRoutes(router: Routes, deps: Deps): void {
@@ -207,23 +215,25 @@ function progressNote({verifiedOn, percent}: Finding, t: Translate): string {
   return percent === null ? t('stage.note.noProgress') : t('stage.note.progress', {percent})
 }
 
-async function buildSections(deps: Deps, {engagement, findings, leads}: Loaded, t: Translate) {
+async function buildSections(deps: Deps, {engagement, findings, leads, unsent}: Loaded, t: Translate) {
+  const further = unsent.filter((letter) => !isFirstAgencyLetter(letter))
+  const agencies = further.map(({agencyName}) => agencyName).join(', ')
   const shown = {parts: ['recommendation'], pathOf: findingPath} as const
   const noted = findings.map((finding) => ({...finding, note: progressNote(finding, t)}))
   return [
     {
       title: t('stage.section.sending'),
+      note: agencies ? t('agencyLetter.problem.resultsUnsent', {agencies}) : null,
       fields: Object.keys({...distributionFields, ...signedOriginalFields}),
       links: [
         {label: t('stage.link.report'), href: engagementReportPath(engagement.id)},
         {label: t('coveringLetter.print'), href: coveringLetterPath(engagement.id)},
         ...buildDraftDocumentLinks(t, coveringLetter.name, engagement.id),
-        ...(await listUnsentResultLetters(deps.db, engagement))
-          .filter((letter) => !isFirstAgencyLetter(letter))
-          .map((letter) => ({
-            label: t('agencyLetter.link.recordTo', {agency: letter.agencyName}),
-            href: resultLetterSendingPath(letter),
-          })),
+        ...further.map((letter) => ({
+          label: t('agencyLetter.link.recordTo', {agency: letter.agencyName}),
+          href: resultLetterSendingPath(letter),
+        })),
+        {label: t('distribution.title'), href: distributionPath(engagement.id)},
       ],
     },
     ...(await buildFindingFormSections(deps, noted, shown, t)),

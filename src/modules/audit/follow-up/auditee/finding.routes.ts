@@ -4,6 +4,7 @@ import {findSuccessorUnit} from '#modules/personnel'
 import {buildUploadSuccessMessage, listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
 import {type Ctx, field, formGroup, getPageViewerContext, idParam, type Routes, show} from '#web'
+import {omitSharedComment} from '../../fieldwork/report/order.ts'
 import {findingVersionNumber, responseFilesSubject} from '../finding/answer/answer.ts'
 import {listFindingEditions} from '../finding/edition/edition.store.ts'
 import {
@@ -187,7 +188,7 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const finding = await loadFinding(ctx, deps)
   const reader = getPageViewerContext(ctx, deps)
-  const followUps = await listFindingFollowUps(db, finding.id)
+  const followUps = await omitSharedComment(db, finding, await listFindingFollowUps(db, finding.id))
   const responses = await listFindingResponses(db, finding.id)
   const filesOf = (subject: string, rows: {id: string}[]) =>
     listFileViewsByRecord(deps, subject, pluckIds(rows), reader.t)

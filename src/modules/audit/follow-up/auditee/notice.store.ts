@@ -4,6 +4,7 @@ import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import {agencyHeadRoles} from '../../fieldwork/engagement/abilities.ts'
+import {isReportForSeveralAgencies} from '../../fieldwork/report/agency-letter.ts'
 import {addFindingStatusToOrders} from '../../fieldwork/report/order.ts'
 import {listEngagementReports, listReportOrders} from '../../fieldwork/report/report.store.ts'
 import {latestResponseSubquery} from '../finding/answer/answer.store.ts'
@@ -162,7 +163,7 @@ export async function listClosedFindingsWithDebt(db: Reader, ability: Ability) {
 export async function listOrdersToAgency(db: Reader, notice: Pick<AuditNoticeRow, 'id' | 'agencyId'>, t?: Translate) {
   const report = (await listEngagementReports(db, notice.id)).find(({state}) => state === 'ordered')
   if (!report) return []
-  const {governorWords} = report
+  const governorWords = (await isReportForSeveralAgencies(db, notice.id)) ? null : report.governorWords
   return (
     await addFindingStatusToOrders(
       db,

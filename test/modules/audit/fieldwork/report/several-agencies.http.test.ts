@@ -1,6 +1,7 @@
 // An audit with findings for several agencies tells each agency only its own, and only by a letter to that agency.
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
+import {listFindingSteps} from '#modules/audit/follow-up/finding/step/step.ts'
 import {fetchPageText, setUpFindingResponses} from '../../../../support/modules/audit/answers.ts'
 import type {TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {
@@ -12,6 +13,7 @@ import {
 import {findingInput, writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {findingResponseInput} from '../../../../support/modules/audit/follow-up.ts'
 import {startTestMailServer} from '../../../../support/services/smtp.ts'
+import {checkAndListRuleResults} from '../../../../sweeps/duties/scenarios.ts'
 
 const [treasury, land, energy] = ['คลัง', 'ที่ดิน', 'พลังงาน'].map((name) => `สำนักงาน${name}จังหวัดมุกดาหาร`) as [
   string,
@@ -104,7 +106,7 @@ test('correcting one letter moves only its own findings, and withdrawing it ends
   const reason = 'ลงวันที่ผิด'
   const moved = {...typed, draftIssuedOn: '5/1/2570', reason, version: String(form.version)}
   await postAndAssertAccepted(t, chief, `${address}/correction`, moved)
-  const corrected = {about: ofLand, onDay: '8/1/2570', letter: 'มห 22', reason}
+  const corrected = {about: ofLand, onDay: '8/1/2570', responseDueOn: '7/2/2570', letter: 'มห 22', reason}
   await postAndAssertAccepted(t, chief, `${address}/report/draft-letter/correction`, corrected)
   t.deepEqual(await Array.fromAsync([own, ofLand, ofEnergy], async (id) => (await rowOf(id)).issuedOn), [
     '2027-01-05',
@@ -218,4 +220,182 @@ test('each agency gets its own part of the report and of the follow-up report, a
   t.deepEqual([refused.status, refused.text.includes(energy)], [409, true])
   await postAndAssertAccepted(t, chief, `${report}/letter/sending`, {onDay: '15/1/2570', letter: 'มห 7'})
   t.is((await close()).status, 303)
+})
+
+const comment = 'ให้ดำเนินการทางวินัยแก่นายสมชาย'
+
+/** The governor has given the treasury office and the land office an order each, and has commented on the report. */
+async function setUpDecidedReport(t: ExecutionContext) {
+  const office = await setUp(t)
+  const {id, own, ofLand, ofEnergy, auditor, chief, governor, stranger, report, address} = office
+  await office.sendFirst()
+  await office.send(ofLand)
+  const withdrawal = {reason: 'พบครุภัณฑ์แล้ว', version: await office.version(ofEnergy)}
+  await postAndAssertAccepted(t, auditor, `/audit/findings/${ofEnergy}/withdrawal`, withdrawal)
+  await office.answers(own)
+  const response = {...findingResponseInput(), confirm: 'yes'}
+  await postAndAssertAccepted(t, stranger, `/audits/findings/${ofLand}/response`, response)
+  for (const [name, finding] of Object.entries({[treasury]: own, [land]: ofLand})) {
+    const order = {agencyId: id(name), what: `ให้${name}แก้ไขโดยเร็ว`, findings: [finding]}
+    await postAndAssertAccepted(t, auditor, `${report}/orders`, order)
+  }
+  const decision = {...instructionDecisionInput, words: comment}
+  await postAndAssertAccepted(t, governor, `${await office.sendsUp()}/signature`, decision)
+  const sendResult = () =>
+    postAndAssertAccepted(t, chief, `${report}/letter/sending`, {about: ofLand, onDay: '15/1/2570', letter: 'มห 6'})
+  const sent = {letter: 'มห 5', sentOn: '15/1/2570', way: 'letter'}
+  const distribute = (recipient: string) =>
+    postAndAssertAccepted(t, chief, `${address}/distribution/report`, {...sent, recipients: [recipient]})
+  return {...office, sendResult, sent, distribute}
+}
+
+test('the governor’s comment reaches an agency only if the author adds it to that agency’s letter', async (t) => {
+  const {deps, own, ofLand, chief, head, stranger, report, engagementId, sendResult} = await setUpDecidedReport(t)
+  t.true((await fetchPageText(chief, report)).includes(comment))
+  const assertPagesOmitComment = async () => {
+    for (const [person, finding] of [
+      [head, own],
+      [stranger, ofLand],
+    ] as const) {
+      t.regex(await fetchPageText(person, `/audits/findings/${finding}`), /แก้ไขโดยเร็ว/)
+      for (const path of ['/', '/audits', `/audits/${engagementId}`, `/audits/findings/${finding}`, '/trail'])
+        t.false((await fetchPageText(person, path)).includes(comment), path)
+    }
+  }
+  await assertPagesOmitComment()
+  // Earlier releases stored the comment in each finding's follow-up.
+  const words = `ให้${land}แก้ไขโดยเร็ว\n${comment}`
+  const step = await deps.db
+    .selectFrom('followUp')
+    .selectAll()
+    .where('findingId', '=', ofLand)
+    .executeTakeFirstOrThrow()
+  t.is(`${step.words}\n${comment}`, words)
+  await writeFixtureInTransaction(deps, (db) =>
+    db
+      .insertInto('followUp')
+      .values({...step, id: newId(), words})
+      .execute(),
+  )
+  await assertPagesOmitComment()
+
+  const paths = [`${report}/letter`, `${report}/letter?about=${ofLand}`]
+  const readLetters = async (text: string) =>
+    Array.fromAsync(paths, async (path) => (await fetchPageText(chief, path)).includes(text))
+  const reminder = 'ไม่ได้พิมพ์ข้อความนั้นในหนังสือฉบับนี้'
+  t.deepEqual(await readLetters(comment), [false, false])
+  t.deepEqual(await readLetters(reminder), [true, true])
+  const editor = `/documents/report-letter/${ofLand}/wording`
+  const {form} = await readPageJson(chief, editor)
+  const wording = `${form.fields.wording.value}\n${comment}`
+  await postAndAssertAccepted(t, chief, editor, {wording, version: String(form.version)})
+  await sendResult()
+  t.deepEqual(await readLetters(comment), [false, true])
+  t.deepEqual(await readLetters(reminder), [true, false])
+})
+
+test('the audited agency gets the governor’s comment if the report concerns no other agency', async (t) => {
+  const office = await setUpFindingResponses(t)
+  const {agency, auditor, chief, governor, head, report, engagementId} = office
+  const finding = await office.issued({title: 'เบิกซ้ำ'})
+  await office.answers(finding)
+  await postAndAssertAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what: 'ให้แก้ไข', findings: [finding]})
+  const decision = {...instructionDecisionInput, words: comment}
+  await postAndAssertAccepted(t, governor, `${await office.sendsUp()}/signature`, decision)
+  t.true((await fetchPageText(chief, `${report}/letter`)).includes(comment))
+  for (const path of [`/audits/${engagementId}`, `/audits/findings/${finding}`])
+    t.true((await fetchPageText(head, path)).includes(comment), path)
+})
+
+test('an agency’s part of the follow-up report omits text that was typed into the whole report', async (t) => {
+  const {chief, address, engagementId, id} = await setUpDecidedReport(t)
+  const editor = `/documents/follow-up-report/${engagementId}/wording`
+  const {form} = await readPageJson(chief, editor)
+  const wording = `${form.fields.wording.value}\n${comment}`
+  await postAndAssertAccepted(t, chief, editor, {wording, version: String(form.version)})
+  t.true((await fetchPageText(chief, `${address}/follow-up/print`)).includes(comment))
+  const part = await fetchPageText(chief, `${address}/follow-up/print?agency=${id(land)}`)
+  t.deepEqual([titlesIn(part), part.includes(comment)], [[titles[1]], false])
+})
+
+test('a standard recipient that got only its own letter is still owed its copy of the report', async (t) => {
+  const {chief, address, sendResult, distribute, deps} = await setUpDecidedReport(t)
+  const waiting = async () => (await readPageJson(chief, `${address}/distribution`)).papers[2].waiting.split(', ')
+  const [, ...copies] = await waiting()
+  const treasuryCopy = 'สำนักงานคลังจังหวัด'
+  t.true(copies.includes(treasuryCopy))
+  await sendResult()
+  // The further letter is treated as one to the treasury office, which is a standard recipient by default.
+  await writeFixtureInTransaction(deps, (db) =>
+    db.updateTable('distribution').set({recipient: treasury}).where('letter', '=', 'มห 6').execute(),
+  )
+  t.deepEqual(await waiting(), [treasury, ...copies])
+  await distribute(treasury)
+  t.deepEqual(await waiting(), copies)
+  const {options} = (await readPageJson(chief, `${address}/distribution/report/new`)).form.fields.recipients
+  const ticked = options.filter((it: {selected?: boolean; checked?: boolean}) => it.selected || it.checked)
+  t.like(ticked.at(-1), {value: treasuryCopy})
+  await distribute(treasuryCopy)
+  t.deepEqual(await waiting(), copies.slice(0, -1))
+})
+
+for (const isAuditedFirst of [false, true])
+  test(`the closing page offers the ${isAuditedFirst ? 'other' : 'audited'} agency’s letter until it is recorded`, async (t) => {
+    const {deps, own, ofLand, chief, address, sendResult, sent, distribute} = await setUpDecidedReport(t)
+    await writeFixtureInTransaction(deps, (db) =>
+      db.updateTable('finding').set({state: 'closed', closureVerified: 1}).where('id', 'in', [own, ofLand]).execute(),
+    )
+    await (isAuditedFirst ? distribute(treasury) : sendResult())
+    const {sections, form} = await readPageJson(chief, `${address}/closing`)
+    const links = sections[0].links.map(({href}: {href: string}) => href)
+    t.true(links.includes(`${address}/distribution`))
+    t.is(links.includes(`${address}/report/letter/sending?about=${ofLand}`), isAuditedFirst)
+    t.is('letter' in form.fields, !isAuditedFirst)
+    if (isAuditedFirst) await sendResult()
+    const input = {...(!isAuditedFirst && {...sent, recipients: [treasury]}), close: 'yes'}
+    await postAndAssertAccepted(t, chief, `${address}/closing`, {...input, version: String(form.version)})
+    t.is((await deps.db.selectFrom('engagement').select('state').executeTakeFirst())?.state, 'closed')
+  })
+
+test('the distribution page lists each letter once, with its links', async (t) => {
+  const {chief, address, ofLand, sendFirst, send} = await setUp(t)
+  await sendFirst()
+  await send(ofLand)
+  const {text: html} = await chief.client.get(`${address}/distribution`)
+  const text = html.replace(/<[^>]+>/g, '')
+  t.deepEqual([text.split(land).length - 1, text.split(`มห ${ofLand}`).length - 1], [1, 1])
+  t.true(text.includes(`${energy} · ยังไม่ได้ส่ง`))
+  for (const path of ['draft-letter', 'draft-letter/correction'])
+    t.regex(html, new RegExp(`${path}\\?about(=|&#x3D;)${ofLand}`))
+})
+
+test('the first letter and a further letter treat their stated due dates alike, also in a correction', async (t) => {
+  const {deps, chief, head, stranger, address, engagement} = await setUp(t)
+  const dates = {onDay: '14/1/2570', responseDueOn: '25/1/2570'}
+  const version = String((await engagement()).version)
+  await postAndAssertAccepted(t, chief, `${address}/draft-report`, {...dates, letter: 'มห 1', version})
+  await postAndAssertAccepted(t, chief, `${address}/report/draft-letter/sending`, {...dates, letter: 'มห 2'})
+  const assertDueDates = async (ruleDueOn: string) => {
+    for (const person of [head, stranger])
+      t.like((await readPageJson(person, '/audits')).findings, [{dueOn: '2027-01-25'}])
+    const steps = (await listFindingSteps(deps)).filter(({kind}) => kind === 'response')
+    t.deepEqual(
+      steps.map(({dueOn}) => dueOn),
+      ['2027-01-25', '2027-01-25'],
+    )
+    const deadlines = await checkAndListRuleResults({deps}, 'comptroller-general/finding-responded', {full: true})
+    t.deepEqual(
+      deadlines.flatMap(({dueOn}) => dueOn ?? []),
+      [ruleDueOn, ruleDueOn],
+    )
+  }
+  await assertDueDates('2027-02-13')
+  for (const [path, name] of Object.entries({correction: 'draftIssuedOn', 'report/draft-letter/correction': 'onDay'})) {
+    const {form} = await readPageJson(chief, `${address}/${path}`)
+    const typed = Object.fromEntries(form.list.map((it: {name: string; value: string}) => [it.name, it.value ?? '']))
+    const input = {...typed, [name]: '15/1/2570', reason: 'ลงวันที่ผิด', version: String(form.version)}
+    t.is((await chief.client.post(`${address}/${path}`, {...input, responseDueOn: ''})).status, 422, path)
+    await postAndAssertAccepted(t, chief, `${address}/${path}`, input)
+  }
+  await assertDueDates('2027-02-14')
 })
