@@ -1,13 +1,14 @@
 // Makes a backup in the configured folder, every night or on request, and deletes the expired backups.
 import {type Caller, type Deps, transact} from '#core'
-import {newId, Refusal} from '#lib'
+import {type Message, newId, Refusal} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {backupMadeEvent, backupSubject} from './backup.store.ts'
 import {addBackupToFolder, type BackupResult} from './backup.ts'
+import {listBackupsOfThisInstallation, listDailyBackupFiles} from './existing-files.ts'
 import {deleteExpiredAfterBackup, deleteExpiredBeforeBackup, deleteSupersededBackups} from './expired-backups.ts'
 import {NoRoomForBackupError} from './free-space.ts'
 import {type BackupProgressListener, backupStepMessage} from './progress.ts'
-import {dailyBackupName} from './retention.ts'
+import {dailyBackupName, findLastBackupNumber} from './retention.ts'
 
 /** Records a finished backup in the audit trail. */
 export async function recordBackup(deps: Deps, caller: Caller, made: BackupResult): Promise<void> {
@@ -33,7 +34,8 @@ export const runBackupJob: JobRunner = async (deps, {caller, progress}) => {
   // This does not wait for the space check to fail, because that check cannot see a quota.
   const lastIntact = await deleteExpiredBeforeBackup(deps, backupDir)
   await deleteSupersededBackups(deps, backupDir)
-  const nameFor = (number: number) => dailyBackupName(today, number)
+  const lastNumber = findLastBackupNumber(await listDailyBackupFiles(backupDir), today)
+  const nameFor = (number: number) => dailyBackupName(today, lastNumber + number)
   const write = () => addBackupToFolder(deps, backupDir, nameFor, onProgress)
   // Under a quota, only a failed write shows that the room is needed.
   const retryWithMoreRoom = async (error: unknown) =>
@@ -42,16 +44,24 @@ export const runBackupJob: JobRunner = async (deps, {caller, progress}) => {
       : Promise.reject(error)
   const made = await write()
     .catch(retryWithMoreRoom)
-    .catch((error) => {
+    .catch(async (error) => {
       if (!(error instanceof NoRoomForBackupError)) throw error
       deps.log.error({folder: backupDir}, 'there is not enough free space for the backup')
-      // Messages under `job.error` are shown to every administrator, and not only to the person who started the job.
-      const key = lastIntact ? 'job.error.noRoomAndDamagedBackup' : 'job.error.noRoomForBackup'
-      throw new Refusal('conflict', {key, values: {folder: backupDir, file: lastIntact ?? ''}})
+      throw new Refusal('conflict', await adviseOnFullDisk(deps, backupDir, lastIntact))
     })
   await recordBackup(deps, caller, made)
   await deleteExpiredAfterBackup(deps, backupDir)
   await deleteSupersededBackups(deps, backupDir)
   const {file, bytes} = made
   return {said: {key: 'backup.made', values: {file}}, file, bytes}
+}
+
+/** Messages under `job.error` are shown to every administrator, and not only to the person who started the job. */
+async function adviseOnFullDisk(deps: Deps, folder: string, lastIntact: string | null): Promise<Message> {
+  if (lastIntact) return {key: 'job.error.noRoomAndDamagedBackup', values: {folder, file: lastIntact}}
+  const own = await listBackupsOfThisInstallation(deps, folder).catch((): string[] => [])
+  const unknown = (await listDailyBackupFiles(folder)).filter((name) => !own.includes(name))
+  if (unknown.length === 0) return {key: 'job.error.noRoomForBackup', values: {folder}}
+  const files = [...new Set([unknown[0], unknown.at(-1)])].join(' … ')
+  return {key: 'job.error.noRoomAndUnknownBackups', values: {folder, count: unknown.length, files}}
 }

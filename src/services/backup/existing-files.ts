@@ -9,6 +9,10 @@ import {DamagedBackupError, isBackupEncryptedWith, readEncryptedBackup} from './
 
 type Installation = Pick<Deps, 'db' | 'keys'>
 
+/** Lists the files of a folder that are named like daily backups, whoever made them. A missing folder has none. */
+export const listDailyBackupFiles = async (folder: string): Promise<string[]> =>
+  (await readdir(folder).catch(() => [])).filter(dateOfBackup).sort()
+
 /**
  * Lists the daily backups in a folder that this installation made, newest first by the audit trail. A file counts only
  * if the trail records its name and size, and it is encrypted with this installation's key. Checking the key alone is

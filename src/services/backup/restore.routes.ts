@@ -19,7 +19,12 @@ export function restoreRoutes(router: Routes, deps: Deps): void {
     fields: {
       code: field.text(40, {label: 'identity.setup.code', help: 'identity.setup.codeHelp', width: 'medium'}),
       file: field.text(1000, {label: 'backup.restore.file', help: 'backup.restore.fileHelp'}),
-      keyFile: field.file({label: 'backup.restore.keyFile', help: 'backup.restore.keyFileHelp', optional: true}),
+      keyFile: field.file({
+        label: 'backup.restore.keyFile',
+        help: 'backup.restore.keyFileHelp',
+        optional: true,
+        limits: {mb: 1},
+      }),
     },
     view: 'accounts/setup/restore',
     model(_, shown, ctx) {

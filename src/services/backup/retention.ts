@@ -14,6 +14,13 @@ export const dailyBackupName = (day: Day, number: number): string => `mukda-${da
 export const dateOfBackup = (name: string): Day | null =>
   /^mukda-(\d{4}-\d\d-\d\d)(?:_\d{2,})?\.backup$/.exec(name)?.[1] ?? null
 
+/** The highest number among a day's backups, or 0. A number is not used again, so that the highest is the newest. */
+export const findLastBackupNumber = (names: readonly string[], day: Day): number =>
+  Math.max(
+    0,
+    ...names.filter((name) => dateOfBackup(name) === day).map((name) => Number(/_(\d+)/.exec(name)?.[1] ?? 1)),
+  )
+
 export type BackupRetention = {days: number; months: number}
 
 /**

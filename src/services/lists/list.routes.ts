@@ -70,7 +70,10 @@ export function listRoutes(
     const answer: ListResponse = 'title' in shown ? {model: shown} : shown
     const printedRows = !wantsJson(ctx) && describePrintedRows(answer.model, parseQueryParams(ctx), translatorFor(ctx))
     const model = printedRows ? {...answer.model, printedRows} : answer.model
-    show(ctx, deps, answer.view ?? view, model, hasRefusedFilters(ctx) ? 422 : answer.status)
+    if (!hasRefusedFilters(ctx)) return show(ctx, deps, answer.view ?? view, model, answer.status)
+    // An export's link holds only the filters that could be read, so it would select more rows than were asked for.
+    const empty = {why: translatorFor(ctx)('list.refusedFilter'), todo: null, action: null}
+    show(ctx, deps, answer.view ?? view, {...model, export: null, empty}, 422)
   })
   if (filters)
     router.get(`${path}/filters`, async (ctx) => {

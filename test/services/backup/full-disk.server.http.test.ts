@@ -113,7 +113,7 @@ onceOf(test)('only as many of a day’s backups are deleted as the disk needs, a
   t.false((await check('backupDisk')).ok)
   await runNight(15)
   t.true((await check('backupDisk')).ok)
-  t.deepEqual(files(), [backupOf(1), backupOf(15), laterBackupOf(15, 2), laterBackupOf(15, 4)])
+  t.deepEqual(files(), [backupOf(1), backupOf(15), laterBackupOf(15, 4), laterBackupOf(15, 5)])
   t.deepEqual(readFileSync(join(folder, backupOf(15))), first)
 })
 
@@ -287,4 +287,26 @@ onceOf(test)('the health page warns while there is room if the backups still to 
   t.regex((await check('backupDisk')).message, warning)
   await keep(7, 11)
   t.notRegex((await check('backupDisk')).message, /will fill up/)
+})
+
+onceOf(test)('a day’s backups are numbered upwards, even after earlier ones were deleted', async (t) => {
+  const {folder, runNight, files} = await officeWithBackups(t, 15, 15, 15)
+  rmSync(join(folder, laterBackupOf(15, 2)))
+  await runNight(15)
+  t.deepEqual(files(), [backupOf(15), laterBackupOf(15, 3), laterBackupOf(15, 4)])
+})
+
+onceOf(test)('on a full disk, the advice names the backups that only a person may delete', async (t) => {
+  const {disk, folder, runNight, check} = await officeWithBackups(t, 15)
+  // The audit trail does not record this file, as after the restore of an earlier one.
+  writeFileSync(join(folder, laterBackupOf(15, 2)), readFileSync(join(folder, backupOf(15))))
+  disk.leaveFree(1000)
+  await runNight(15)
+  const {message} = await check('backup')
+  t.true(message.includes(laterBackupOf(15, 2)), message)
+  t.false(message.includes(backupOf(15)))
+  rmSync(join(folder, laterBackupOf(15, 2)))
+  disk.leaveFree(gigabyte)
+  await runNight(15)
+  t.true((await check('backup')).ok)
 })

@@ -51,3 +51,18 @@ test('the printed personnel record refuses a date that cannot be read', async (t
   t.is((await hr.get(`${href}/record?asOf=30/9/2569`)).status, 200)
   t.is((await hr.get(`${href}/record?asOf=31/9/2569`)).status, 422)
 })
+
+test('a page that refuses a filter offers no export, which would leave that filter out', async (t) => {
+  const {hr} = await setUp(t)
+  const exportLink = /href="[^"]*\/export\./
+  for (const name of ['to.retiresOn', 'asOf', 'knownOn']) {
+    t.regex(
+      (await hr.get(`${staff}?${name}=${name === 'to.retiresOn' ? '30/9/2570' : '15/1/2570'}`)).text,
+      exportLink,
+      name,
+    )
+    const {text} = await hr.get(`${staff}?${name}=31/9/2569`)
+    t.notRegex(text, exportLink, name)
+    t.regex(text, /class="empty-why">ระบบไม่แสดงรายการ/, name)
+  }
+})
