@@ -55,6 +55,15 @@ export const mergedControlReportSchema = z.object({
   leftOut: z.array(z.string()),
   sent: z.number(),
   missing: z.array(z.string()),
+  quoted: z
+    .array(
+      z.object({
+        assessmentId: z.string(),
+        agency: z.string(),
+        fingerprints: z.record(z.string(), z.string().nullable()),
+      }),
+    )
+    .optional(),
   uncalled: z.number().optional(),
   inadequate: z.literal(true).optional(),
   onPaper: z.literal(true).optional(),

@@ -16,6 +16,7 @@ import type {Input} from '#web'
 import {assessments, listAssessmentRowsOfReport, listReportAssessments} from '../assessment/assessment.store.ts'
 import {controlApprovalTypes, mapControlComponents, reportSubject} from '../control.ts'
 import type {AssessmentTable, ReportTable} from '../tables.ts'
+import {fingerprintAssessments} from './quoted-texts.ts'
 import {controlReports, controlReviews, findControlReview} from './report.store.ts'
 import {
   type consolidatedReportFields,
@@ -153,6 +154,8 @@ export async function mergeAssessmentsIntoReport(
   const leftOut = lines.filter((row) => !chosen.has(row.id))
   const province = (await loadUnitDirectoryOnDate(tx.db)).get(report.unitId)?.name ?? ''
   const merged: MergedReport = {province, rows, leftOut: leftOut.map((row) => row.id), sent: sent.length, missing}
+  // Adding fingerprints to an otherwise unchanged report would void its review.
+  if (report.state === 'collecting' || parseMergedReport(report)?.quoted) merged.quoted = fingerprintAssessments(sent)
   const called = new Set((await listReportAssessments(tx.db, id)).map(({unitId}) => unitId))
   const uncalled = (await listAssessableAgencies(tx.db, report.unitId)).filter((unit) => !called.has(unit.id)).length
   if (uncalled > 0) merged.uncalled = uncalled

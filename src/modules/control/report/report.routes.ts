@@ -7,6 +7,7 @@ import {createSignerSuggestions} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
   type Ctx,
+  callout,
   correctionReason,
   createRecordByIdLoader,
   field,
@@ -19,9 +20,9 @@ import {
 import {buildFieldError, requiredCheckboxIdsSchema} from '#web/fields'
 import {listReportAssessments} from '../assessment/assessment.store.ts'
 import {
+  assessmentPath,
   controlApprovalTypes,
   controlPath,
-  mapControlComponents,
   reportPath,
   reportSubject,
   reviewSubject,
@@ -29,9 +30,10 @@ import {
 import {controlApprovalRequestForm, createControlFormGroup, createEditableProvinceIdLoader} from '../forms.ts'
 import {showControlRecord} from '../page.ts'
 import {showScanCoverSheetIfOnPaper} from '../scanned-form.ts'
-import {buildUnverifiedWordingWarnings, joinNonEmptyLines} from '../sheet.ts'
+import {buildUnverifiedWordingWarnings} from '../sheet.ts'
 import type {ReportTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
+import {updateQuotations} from './quoted-texts.ts'
 import * as act from './report.actions.ts'
 import {reportPage} from './report.page.ts'
 import {controlReportPrintTemplates} from './report.paper.ts'
@@ -82,27 +84,30 @@ async function agencyBoxes(db: Reader, provinceId: string, called: Awaited<Retur
   return {kind: 'checkboxes', options} as const
 }
 
-/**
- * Returns the initial values of the form that merges the agencies' assessments into one report. Each text field starts
- * with the secretary's existing text. The answers of agencies not yet merged are appended.
- */
-function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<typeof act.loadAssessmentsToMerge>>) {
+type ReportToMerge = ReportTable & Awaited<ReturnType<typeof act.loadAssessmentsToMerge>>
+
+/** Returns the initial values of the form that merges the agencies' assessments into one report. */
+function mergeValues(report: ReportToMerge) {
   const merged = parseMergedReport(report)
   const leftOut = new Set(merged?.leftOut)
-  const known = new Set([...leftOut, ...(merged?.rows ?? []).map(({id}) => id)])
-  const fresh = sent.filter((it) => !lines.some(({id, assessmentId}) => assessmentId === it.id && known.has(id)))
-  const texts = mapControlComponents((name) => {
-    // Skip agencies that have no text for this control component. An agency that sent its assessment by letter may have
-    // no texts or risk rows in Mukda.
-    const answers = fresh.flatMap((it) => (it[name] === null ? [] : `${it.agency}: ${it[name]}`))
-    return joinNonEmptyLines(report[name], ...answers.filter((text) => !report[name]?.includes(text)))
-  })
   return {
-    ...texts,
+    ...updateQuotations(report).texts,
     verdict: getManagementControlConclusion(merged),
     addressee: report.addressee ?? 'ปลัดกระทรวงมหาดไทย',
-    rows: pluckIds(lines).filter((id) => !leftOut.has(id)),
+    rows: pluckIds(report.lines).filter((id) => !leftOut.has(id)),
   }
+}
+
+/** Builds the notice of the agencies' changes to texts that the secretary has edited, or null if there are none. */
+function buildUnappliedChangesNotice(report: ReportToMerge, t: Translate) {
+  const items = updateQuotations(report).unapplied.map(({assessmentId, agency, component, text}) => {
+    const values = {agency, component: t(`control.field.${component}`), text: text ?? ''}
+    return {
+      text: t(text === null ? 'control.quotation.withdrawn' : 'control.quotation.corrected', values),
+      href: assessmentPath(assessmentId),
+    }
+  })
+  return items.length > 0 ? {...callout('attention', t('control.quotation.title')), items} : null
 }
 
 export const reportRoutes: PageRouteRegistrar = (router, deps) => {
@@ -196,7 +201,14 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
       return {rows: field.custom<string[]>({kind: 'checkboxes', options}, schema)}
     },
     values: mergeValues,
-    questions: (report, {verdict}) => (verdict || parseMergedReport(report) ? [] : [{key: 'control.noVerdict'}]),
+    page: (report, t) => ({callout: buildUnappliedChangesNotice(report, t)}),
+    questions: (report, input) => [
+      ...(input.verdict || parseMergedReport(report) ? [] : [{key: 'control.noVerdict'}]),
+      ...updateQuotations(report, input).outdated.map((agency) => ({
+        key: 'control.quotation.outdated',
+        values: {agency},
+      })),
+    ],
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.mergeAssessmentsIntoReport(tx, id, input, version),
   })
