@@ -9,9 +9,36 @@ export function nameWithoutTitle(name: string): string {
   return [splitTitle(first)?.rest ?? first, ...others].filter(Boolean).join(' ')
 }
 
+const anyOf = (words: string) => `(?:${words.trim().replace(/\s+/g, '|')})`
+const englishTitle = anyOf(`mr mrs ms miss mx khun madame? sir dr doctor prof professor emerit(?:us|a) lecturer ajarn aj
+  dentist pharmacist pharm gen general brig brigadier col colonel maj major capt cpt captain lt lieut lieutenant sgt
+  sergeant cpl corporal pvt private adm admiral cdr cmdr commander commodore ensign marshal acm avm ldr leader off officer`)
+/** Words that are part of a title only before one of the above, because several are also names. */
+const englishQualifier = anyOf(`assistant asst assist associate assoc adjunct clinical honorary hon visiting police pol
+  acting act sub first 1st second 2nd senior sen snr master lance rear vice air chief group gp wing wg squadron sqn flight
+  flt flying flg pilot plt petty warrant special`)
+const gap = '[ .()-]+'
+const leadingEnglishTitles = new RegExp(
+  `^(?:(?:${englishQualifier}${gap}){0,3}${englishTitle}${gap}(?:special\\) ?)?){1,6}(?=\\p{L})`,
+  'iu',
+)
+const trailingDegrees = /(?:(?:, ?| )(?:Ph\.? ?D|Ed\.?D|M\.?D|D\.?D\.?S|D\.?V\.?M|R\.?N)\.?){1,4}$/
+
+/**
+ * Removes English academic, medical and rank titles. It is only for comparison: stored blind indexes are built from
+ * `nameWithoutTitle`, whose result must not change.
+ */
+const removeAllEnglishTitles = (name: string): string =>
+  cleanText(name).replace(leadingEnglishTitles, '').replace(trailingDegrees, '')
+
 /** Whether two names match and at least one is a full name. A single word is not enough to identify a person. */
-export const isSameFullName = (name: string, other: string): boolean =>
-  isSameName(name, other) && [name, other].some((each) => nameWithoutTitle(each).includes(' '))
+export function isSameFullName(name: string, other: string): boolean {
+  if (!isSameName(name, other)) return false
+  // A word such as Major that both names have may be a first name.
+  const bare = [name, other].map(nameWithoutTitle)
+  const isIdentical = new Set(bare.map(normalisePersonName)).size === 1
+  return bare.some((each) => (isIdentical ? each : removeAllEnglishTitles(each)).includes(' '))
+}
 
 /** Normalises a name for comparison: lower case, without spaces, punctuation or invisible characters. */
 export const normalisePersonName = (name: string): string =>
@@ -36,7 +63,8 @@ const maxReadings = 12
  * may begin like a title.
  */
 export function listNameKeys(name: string): string[] {
-  const rests = new Set([cleanText(name), removeEnglishTitle(name)].map((text) => text.replace(/[\s()]/g, '')))
+  const readings = [cleanText(name), removeEnglishTitle(name), removeAllEnglishTitles(name)]
+  const rests = new Set(readings.map((text) => text.replace(/[\s()]/g, '')))
   for (const rest of rests)
     for (const next of [splitTitle(rest)?.rest, ...otherTitles.map((title) => rest.replace(title, ''))])
       if (next && rests.size < maxReadings) rests.add(next)

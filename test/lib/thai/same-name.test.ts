@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {createPersonNameMatcher, isSameName, mentionsName} from '#thai'
+import {createPersonNameMatcher, isSameFullName, isSameName, mentionsName, nameWithoutTitle} from '#thai'
 
 test('a person’s name is found in a text regardless of a preceding title or rank, spacing, punctuation or a following job title', (t) => {
   const rank = fc.constantFrom('', 'นาย', 'นาง ', 'น.ส.', 'ดร.', 'ว่าที่ร้อยตรี ', '(')
@@ -61,4 +61,23 @@ test('all people with the same name are returned, unless the title distinguishes
   t.deepEqual(match('นายสมพร ณ นคร'), people.slice(0, 1))
   t.deepEqual(match('นางสมพร ณ นคร'), people.slice(1))
   t.deepEqual(match('สมพร'), [])
+})
+
+test('academic, medical and rank titles in English are ignored, with or without a full stop and several in a row', (t) => {
+  const titles = `Dr |Dr. |DR.|doctor |Assistant Professor |Asst. Prof. Dr. |Assoc.Prof.Dr.|Professor Emeritus |Mrs Dr |mrs |
+    Prof. (Special) |Pol. Lt. Col. |Police Major General |Acting Sub-Lt. |Air Chief Marshal |Wg Cdr |Capt Dr |Khun `
+  const names = [...titles.split(/\|\s*/).map((title) => `${title}Mali Simukda`), 'Mali Simukda, M.D., Ph.D.']
+  for (const name of names) {
+    t.true(isSameFullName(name, 'Mrs Mali Simukda'), name)
+    t.true(isSameFullName(name, 'Lecturer Mali Simukda'), name)
+    t.false(isSameName(name, 'Dr Malai Simukda'), name)
+  }
+})
+
+test('a name that only resembles an English title is kept, and a title does not make a full name', (t) => {
+  t.false(isSameName('Drew Smith', 'Ew Smith'))
+  t.false(isSameName('Air Simukda', 'Wing Simukda'))
+  t.false(isSameFullName('Dr Mali', 'Professor Mali'))
+  t.true(isSameFullName('Major Smith', 'Mr Major Smith'))
+  t.is(nameWithoutTitle('Dr Mali Simukda'), 'Dr Mali Simukda', 'stored blind indexes are built from this value')
 })

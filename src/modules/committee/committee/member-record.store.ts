@@ -163,7 +163,7 @@ export async function listUsernamesOfName(db: Reader, name: string): Promise<str
   const rows = await db.selectFrom('account').select(['name', 'accountName']).where('closedAt', 'is', null).execute()
   const keys = listNameKeys(name)
   return rows
-    .filter((row) => keys.some((key) => normalisePersonName(row.name).endsWith(key)) && isSameName(row.name, name))
+    .filter((row) => keys.some((key) => normalisePersonName(row.name).includes(key)) && isSameName(row.name, name))
     .map(({accountName}) => accountName)
     .sort()
 }
