@@ -4,6 +4,7 @@
 import {unzipParts, zipParts} from '#lib/zip'
 import {readXlsNumberFormats, toLibreOfficeFormat} from './convert-formats.ts'
 import {readXml} from './links/xml-tags.ts'
+import {hasVolatileConditionalFormat} from './saved-values/conditional-formats.ts'
 import {freezeFormulas, hasPlaceholderResults} from './saved-values/formulas.ts'
 import {freezeOpenDocument} from './saved-values/open-document.ts'
 import {freezeWordFields} from './saved-values/word-fields.ts'
@@ -57,6 +58,7 @@ async function preparePackage(file: Buffer, extension: string): Promise<Buffer |
     if (xml !== null && content.test(name) && unprintable.test(xml)) return null
     if (xml !== null) texts.set(name, xml)
   }
+  if (['xlsx', 'ods'].includes(extension) && hasVolatileConditionalFormat([...texts.values()])) return null
   const hasPlaceholders = extension === 'xlsx' && texts.values().some(hasPlaceholderResults)
   function freeze(xml: string): string {
     if (extension === 'odt' || extension === 'ods') return freezeOpenDocument(xml)

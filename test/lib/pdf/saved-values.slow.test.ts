@@ -170,6 +170,45 @@ withLibreOffice('an .xls file keeps its saved results', async (t) => {
   t.regex(await print(t, file, 'xls'), /^4321 เดิม (1|TRUE|จริง) 2469$/)
 })
 
+const conditionalFormat = (rule: string) => `<conditionalFormatting sqref="A1">${rule}</conditionalFormatting>`
+const formulaRule = (formula: string) =>
+  conditionalFormat(`<cfRule type="expression" dxfId="0" priority="1"><formula>${formula}</formula></cfRule>`)
+const definedNames = '<definedName name="วันนี้">TODAY()</definedName><definedName name="Due">วันนี้+7</definedName>'
+const buildWorkbookWithRules = (rules: string) =>
+  editZipParts(buildOneColumnWorkbook([{t: 'n', v: 4}]), {
+    'xl/workbook.xml': (xml) => xml.replace('</sheets>', `$&<definedNames>${definedNames}</definedNames>`),
+    'xl/worksheets/sheet1.xml': (xml) => xml.replace('</sheetData>', `$&${rules}`),
+  })
+/** Returns `missing` for a file that would have been converted. */
+const convertWithoutLibreOffice = (file: Buffer, extension: string) =>
+  convertToPdf('no-such-libreoffice', file, extension)
+
+test('an .xlsx file gets no pages if a conditional format depends on the date or on chance', async (t) => {
+  const convert = async (rules: string) => convertWithoutLibreOffice(await buildWorkbookWithRules(rules), 'xlsx')
+  for (const rules of [
+    ...['A1&lt;TODAY()', 'now()&gt;A1', 'RANDBETWEEN(1,9)=A1', 'A1&lt;due'].map(formulaRule),
+    conditionalFormat('<cfRule type="timePeriod" timePeriod="lastWeek" priority="1"/>'),
+    '<x14:conditionalFormatting><x14:cfRule><xm:f>RAND()</xm:f></x14:cfRule></x14:conditionalFormatting>',
+  ])
+    t.is(await convert(rules), 'unfaithful', rules)
+  const validation = '<dataValidation sqref="A1"><formula1>TODAY()</formula1></dataValidation>'
+  t.is(await convert(formulaRule('A1="today"') + validation + formulaRule('A1&gt;3')), 'missing')
+})
+
+withLibreOffice('an .ods or .xls file gets no pages if a conditional format depends on the date', async (t) => {
+  t.timeout(480_000)
+  const folder = tempFolder(t)
+  const convert = async (rules: string, to: string) =>
+    convertWithoutLibreOffice(saveWithLibreOffice(folder, await buildWorkbookWithRules(rules), 'xlsx', to), to)
+  for (const extension of ['ods', 'xls']) {
+    t.is(await convert(formulaRule('A1&lt;TODAY()'), extension), 'unfaithful', extension)
+    t.is(await convert(formulaRule('A1&gt;3'), extension), 'missing', extension)
+  }
+  t.is(await convert(formulaRule('A1&lt;Due'), 'ods'), 'unfaithful')
+  const lastWeek = conditionalFormat('<cfRule type="timePeriod" dxfId="0" timePeriod="lastWeek" priority="1"/>')
+  t.is(await convert(lastWeek, 'ods'), 'unfaithful')
+})
+
 const showsDate = `<style:style style:name="First" style:family="drawing-page">
 <style:drawing-page-properties presentation:display-date-time="true"/></style:style>`
 

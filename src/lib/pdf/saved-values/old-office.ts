@@ -37,6 +37,7 @@ const sheetRecords = {
   header: 0x14,
   footer: 0x15,
   pivotTable: 0xb0,
+  conditionalFormat: 0x1b1,
   ignored: 0x1c0,
   blank: 0x201,
   number: 0x203,
@@ -78,9 +79,18 @@ function blankConversionCodes(text: Buffer): void {
   text.write(blanked, 3, encoding)
 }
 
+/** A call of RAND, NOW or TODAY: the token PtgFunc in each of its three classes, and the function's number. */
+const volatileCalls = [0x21, 0x41, 0x61].flatMap((token) => [63, 74, 221].map((id) => Buffer.of(token, id, 0)))
+
+/** Whether a CF record depends on the date or on chance. The record ends with its two formulas. */
+function isVolatileCondition(record: Buffer): boolean {
+  const formulas = record.subarray(record.length - record.readUInt16LE(6) - record.readUInt16LE(8))
+  return volatileCalls.some((call) => formulas.includes(call))
+}
+
 /**
  * Replaces the formulas of an .xls workbook by their saved results.
- * @throws if it has a pivot table, which LibreOffice would calculate again
+ * @throws if it has a pivot table or a volatile conditional format, which LibreOffice would calculate again
  */
 export function freezeWorkbookRecords(workbook: Buffer): void {
   let formulaAt: number | null = null
@@ -89,6 +99,8 @@ export function freezeWorkbookRecords(workbook: Buffer): void {
     const type = workbook.readUInt16LE(at)
     const isHeader = type === sheetRecords.header || type === sheetRecords.footer
     if (type === sheetRecords.pivotTable) throw new Error('pivot table')
+    if (type === sheetRecords.conditionalFormat && isVolatileCondition(workbook.subarray(at, end)))
+      throw new Error('volatile conditional format')
     if (isHeader && end > at + 7) blankConversionCodes(workbook.subarray(at + 4, end))
     if (type === sheetRecords.formula) freezeFormula(workbook.subarray(at, end))
     if (type === sheetRecords.string && formulaAt !== null) freezeTextResult(workbook, formulaAt, at)
