@@ -1,4 +1,4 @@
-import {type Ability, can, type Deps, type Reader, type Translate, translator} from '#core'
+import {type Ability, can, type Deps, recordKinds, type Translate, translator} from '#core'
 import {newId, notFound} from '#lib'
 import {formatDay, formatInstant, type Lang} from '#thai'
 import {type Ctx, callout, fact, formModel, loadRecordPanels, translatorFor} from '#web'
@@ -26,12 +26,12 @@ const isOver = (state: GrantState) => state === 'ended' || state === 'revoked' |
 
 /** Builds the display rows of role grants: role, scope, period, status, and who granted, confirmed or revoked each. */
 export async function buildGrantRows(
-  deps: Pick<Deps, 'db' | 'clock'>,
+  deps: Pick<Deps, 'db' | 'clock' | 'modules'>,
   ability: Ability,
   grants: RoleGrantTable[],
   lang: Lang,
 ) {
-  const names = await loadAccountAndUnitNames(deps.db, grants)
+  const names = await loadAccountAndScopeNames(deps, grants, lang)
   const t = translator(lang)
   return grants.map((grant) => {
     const state = grantState(grant, deps.clock.today())
@@ -44,7 +44,9 @@ export async function buildGrantRows(
       href: `/accounts/grants/${grant.id}`,
       role: t(`role.${grant.role}`),
       where:
-        grant.scopeKind === 'unit' ? (names.units.get(grant.scopeId ?? '') ?? null) : t('identity.grant.everywhere'),
+        grant.scopeKind === 'everywhere'
+          ? t('identity.grant.everywhere')
+          : (names.scopes.get(grant.scopeId ?? '') ?? null),
       accountId: grant.accountId,
       account: names.accounts.get(grant.accountId) ?? null,
       fromDay: grant.fromDay,
@@ -85,14 +87,16 @@ export async function buildUnusualRoleScopeWarning({db, clock}: Deps, grants: Ro
   return items.length > 0 ? {...callout('attention', t('identity.grant.scope.title')), items} : null
 }
 
-async function loadAccountAndUnitNames(db: Reader, grants: RoleGrantTable[]) {
+/** Only units and committees are named as scopes, because an administrator may not read the title of an audit. */
+async function loadAccountAndScopeNames(deps: Pick<Deps, 'db' | 'modules'>, grants: RoleGrantTable[], lang: Lang) {
   const ids = grants.flatMap((grant) => [grant.accountId, grant.grantedBy, grant.confirmedBy, grant.revokedBy])
+  const listScopeIds = (kind: string) => grants.flatMap(({scopeKind, scopeId}) => (scopeKind === kind && scopeId) || [])
+  const committeeIds = listScopeIds('committee')
+  const committees =
+    committeeIds.length > 0 && (await recordKinds(deps).get('Committee')?.names?.(deps.db, committeeIds, lang))
   return {
-    accounts: await accountNames(db, ids),
-    units: await unitNames(
-      db,
-      grants.map((grant) => grant.scopeId),
-    ),
+    accounts: await accountNames(deps.db, ids),
+    scopes: new Map([...(await unitNames(deps.db, listScopeIds('unit'))), ...(committees || [])]),
   }
 }
 
