@@ -157,16 +157,6 @@ async function lockSeat(tx: Tx, committeeId: string, id: string, version: number
 }
 
 /**
- * Locks a seat whose membership has not been ended.
- * @throws Refusal conflict: the membership has been ended
- */
-async function lockActiveSeat(tx: Tx, committeeId: string, id: string, version: number) {
-  const seat = await lockSeat(tx, committeeId, id, version)
-  if (seat.endedOn !== null) throw conflict('committee.problem.endedAlready')
-  return seat
-}
-
-/**
  * When a successor's start date is corrected, moves the predecessor's end date to match. This is done only if the end
  * date was set automatically by appointing the successor. Such an end has no stored reason, unlike one that a user
  * entered.
@@ -179,26 +169,36 @@ async function movePredecessorsEnd(tx: Tx, seat: CommitteeMemberTable, fromDay: 
 }
 
 /**
- * Gives an external member's corrected account to the terms from which this one was renewed, because one of them may
- * still be running. The member's recusals move to the account too.
+ * Applies an external member's correction to the other terms of the same person. Renewals get the name and the account.
+ * Earlier terms get the account, because one of them may still be running. The member's recusals move to the account.
  */
-async function moveTermsToAccount(tx: Tx, seat: CommitteeMemberTable, accountId: string | null): Promise<void> {
-  const seats = await listCommitteeSeats(tx.db, [seat.committeeId])
-  const findEarlierTerm = ({replacesId}: CommitteeMemberTable) =>
-    seats.find(
-      (each) =>
-        each.id === replacesId &&
-        deriveSeatAppointmentType(each).way === 'person' &&
-        each.accountId === seat.accountId &&
-        isSameHolder(each, seat),
-    )
-  await setSeatRecusalPerson(tx.db, seat.id, accountId ?? seat.id)
-  for (let term = findEarlierTerm(seat); term; term = findEarlierTerm(term)) {
-    await committeeMembers.update(tx, await committeeMembers.locked(tx, term.id, null), {accountId})
-    await setSeatRecusalPerson(tx.db, term.id, accountId ?? term.id)
+async function correctOtherTerms(
+  tx: Tx,
+  seat: CommitteeMemberTable,
+  {name, accountId}: Pick<SeatHolder, 'name' | 'accountId'>,
+): Promise<void> {
+  const terms = (await listCommitteeSeats(tx.db, [seat.committeeId])).filter(
+    (each) =>
+      deriveSeatAppointmentType(each).way === 'person' && each.accountId === seat.accountId && isSameHolder(each, seat),
+  )
+  const findEarlierTerm = ({replacesId}: CommitteeMemberTable) => terms.find(({id}) => id === replacesId)
+  const findLaterTerm = ({id}: CommitteeMemberTable) => terms.find(({replacesId}) => replacesId === id)
+  const isMoved = accountId !== seat.accountId
+  async function correct({id}: CommitteeMemberTable, changes: Partial<Pick<SeatHolder, 'name' | 'accountId'>>) {
+    await committeeMembers.update(tx, await committeeMembers.locked(tx, id, null), changes)
+    if (isMoved) await setSeatRecusalPerson(tx.db, id, accountId ?? id)
   }
+  if (isMoved || name !== seat.name)
+    for (let term = findLaterTerm(seat); term; term = findLaterTerm(term)) await correct(term, {name, accountId})
+  if (!isMoved) return
+  await setSeatRecusalPerson(tx.db, seat.id, accountId ?? seat.id)
+  for (let term = findEarlierTerm(seat); term; term = findEarlierTerm(term)) await correct(term, {accountId})
 }
 
+/**
+ * Corrects a seat. This is possible up to its last day, even if its end or its successor has been entered.
+ * @throws Refusal invalid at `fromDay`; conflict: the membership is over
+ */
 export async function changeMember(
   tx: Tx,
   id: string,
@@ -207,8 +207,11 @@ export async function changeMember(
   input: MemberChange,
 ): Promise<void> {
   const committee = await lockEditableCommittee(tx, id)
-  const seat = await lockActiveSeat(tx, id, seatId, input.version)
+  const seat = await lockSeat(tx, id, seatId, input.version)
   const {letter, fromDay, ministry} = input
+  if (seat.endedOn !== null && seat.endedOn <= tx.today) throw conflict('committee.problem.endedAlready')
+  if (seat.endedOn !== null && seat.endedOn <= fromDay)
+    throw invalidField('fromDay', 'committee.problem.endsBeforeItBegins')
   const toDay = input.toDay ?? defaultTermEnd(committee, seating, undefined, fromDay)
   const external = seating.way === 'person' ? await resolveExternalMember(tx, input) : null
   const changes = {
@@ -220,7 +223,7 @@ export async function changeMember(
     toDay,
   }
   await movePredecessorsEnd(tx, seat, fromDay)
-  if (external && external.accountId !== seat.accountId) await moveTermsToAccount(tx, seat, external.accountId)
+  if (external) await correctOtherTerms(tx, seat, external)
   // A corrected name may be the name of somebody whom an agenda item concerns.
   if (external?.accountId) await invalidateAbility(tx.db, external.accountId)
   const who = {before: {member: seat.name}, after: {member: input.name ?? seat.name}}
@@ -231,7 +234,8 @@ export async function changeMember(
 /** Gives the holder of a seat another term and keeps the old one on record. @throws Refusal invalid at `fromDay` */
 export async function renewMember(tx: Tx, id: string, seatId: string, input: TermRenewal): Promise<void> {
   const committee = await lockEditableCommittee(tx, id)
-  const seat = await lockActiveSeat(tx, id, seatId, input.version)
+  const seat = await lockSeat(tx, id, seatId, input.version)
+  if (seat.endedOn !== null) throw conflict('committee.problem.endedAlready')
   const {fromDay, letter} = input
   if (fromDay <= seat.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
   const {termYears} = committeeRequirementsOn(committee.kind, fromDay)

@@ -27,6 +27,12 @@ async function office(t: ExecutionContext) {
     await postAcceptedForm(t, secretary, `${path}/members`, {...seat, ...fields})
     return (await latestSeat()).id
   }
+  async function correctSeat(id: string, fields: Record<string, string>) {
+    const seat = deps.db.selectFrom('committeeMember').select('version').where('id', '=', id)
+    const version = String((await seat.executeTakeFirstOrThrow()).version)
+    return (await secretary.post(`${path}/members/${id}/change`, {name, fromDay: '1/1/2570', ...fields, version}))
+      .status
+  }
   /** Submits a form of the seat that was entered last. */
   async function submit(form: string, fields: Record<string, string>) {
     const {id, version} = await latestSeat()
@@ -35,7 +41,7 @@ async function office(t: ExecutionContext) {
   const correct = (accountName: string, fromDay = '1/1/2570') => submit('change', {name, accountName, fromDay})
   const statuses = (address: string, ...people: Awaited<ReturnType<typeof person>>[]) =>
     Array.fromAsync(people, async ({client}) => (await client.get(address)).status)
-  return {...made, path, person, appoint, submit, correct, statuses}
+  return {...made, path, person, appoint, submit, correct, correctSeat, latestSeat, statuses}
 }
 
 test('access moves to a seat’s corrected username, and then to the successor', async (t) => {
@@ -66,6 +72,53 @@ test('a username that is corrected on a future term applies to the running term 
   t.deepEqual(await statuses(path, wrong, right), [200, 404])
   await correct(right.accountName, '1/6/2570')
   t.deepEqual(await statuses(path, wrong, right), [404, 200])
+})
+
+test('a member can be corrected until the successor’s first day', async (t) => {
+  const {path, person, appoint, correctSeat, latestSeat, submit, statuses} = await office(t)
+  const [wrong, right] = [await person(), await person()]
+  const seatId = await appoint({accountName: wrong.accountName})
+  const successor = {name: 'นางสืบ ต่อมา', accountName: wrong.accountName}
+  await appoint({...successor, replacesId: seatId, fromDay: '1/3/2570'})
+  t.is(await correctSeat(seatId, {accountName: right.accountName, fromDay: '1/3/2570'}), 422)
+  t.is(await correctSeat(seatId, {accountName: right.accountName}), 303)
+  t.deepEqual(await statuses(path, wrong, right), [404, 200])
+  t.like(await latestSeat(), {name: successor.name, accountId: wrong.accountId})
+  await submit('change', {...successor, fromDay: '15/1/2570'})
+  t.is(await correctSeat(seatId, {accountName: wrong.accountName}), 409)
+})
+
+test('a name and username that are corrected on the running term apply to its renewal too', async (t) => {
+  const {person, appoint, submit, correctSeat, latestSeat} = await office(t)
+  const [wrong, right] = [await person(), await person()]
+  const seatId = await appoint({name: 'นายปัญา รอบรู้', accountName: wrong.accountName})
+  await submit('renewal', {fromDay: '1/6/2570'})
+  t.is(await correctSeat(seatId, {accountName: wrong.accountName}), 303)
+  t.is(await correctSeat(seatId, {accountName: right.accountName}), 303)
+  t.like(await latestSeat(), {fromDay: '2027-06-01', name, accountId: right.accountId})
+})
+
+test('an account’s page gives the committee as the scope of a member’s role', async (t) => {
+  const {deps, committeeId, person, appoint} = await office(t)
+  const [member, administrator] = [await person(), await person({roles: ['administrator']})]
+  await appoint({accountName: member.accountName})
+  const committee = deps.db.selectFrom('committee').select('name').where('id', '=', committeeId)
+  const read = async ({accountId}: typeof member) => (await administrator.client.getJson(`/accounts/${accountId}`)).text
+  t.true((await read(member)).includes(`"where":"${(await committee.executeTakeFirstOrThrow()).name}"`))
+  t.true((await read(administrator)).includes('"where":"ทั้งระบบ"'))
+})
+
+test('a member whose name has an English title cannot open an item that concerns her', async (t) => {
+  const {secretary, committeeId, person, appoint, statuses} = await office(t)
+  const [concerned, other] = [await person(), await person()]
+  await appoint({name: 'Assistant Professor Wanna Kaeokhong', accountName: concerned.accountName})
+  await appoint({name: 'Assistant Professor Mali Simukda', accountName: other.accountName})
+  const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้อง 1'}
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
+  const input = agendaItemInput({kind: '', parties: 'Mrs Wanna Kaeokhong'})
+  const item = await postAcceptedForm(t, secretary, `${meeting}/items`, input)
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 1', sentOn: '5/1/2570', version: '1'})
+  t.deepEqual(await statuses(item, concerned, other), [404, 200])
 })
 
 test('a member’s recusal moves to the corrected username', async (t) => {
@@ -130,11 +183,15 @@ test('the mandate that an order gave ends when its account is unlinked from the 
   ])
 })
 
-async function enterAllMembers(t: ExecutionContext, namesakes: number) {
+async function enterAllMembers(
+  t: ExecutionContext,
+  namesakes: number,
+  [accountHolder, member] = ['ดร.ปัญญา รอบรู้', name],
+) {
   const {deps, unitId, secretary, person} = await office(t)
-  const accounts = await Array.fromAsync({length: namesakes}, () => person({name: 'ดร.ปัญญา รอบรู้'}))
+  const accounts = await Array.fromAsync({length: namesakes}, () => person({name: accountHolder}))
   const path = `/committees/${await insertTestCommittee(deps, unitId, {kind: 'working-group'})}`
-  const row = {'name-member_1': name, 'post-member_1': 'อาจารย์', invite: 'yes', fromDay: '1/1/2570', version: '0'}
+  const row = {'name-member_1': member, 'post-member_1': 'อาจารย์', invite: 'yes', fromDay: '1/1/2570', version: '0'}
   const send = (confirmed: string) => secretary.post(`${path}/members/all`, {...row, confirmed})
   const countAccounts = async () => (await deps.db.selectFrom('account').select('id').execute()).length
   return {accounts, path, send, countAccounts, before: await countAccounts()}
@@ -158,4 +215,9 @@ test('entering all members names the accounts if several have the name, and invi
   const none = await enterAllMembers(t, 0)
   t.is((await none.send('none')).status, 201)
   t.is(await none.countAccounts(), none.before + 1)
+})
+
+test('entering all members finds an existing account under another English title', async (t) => {
+  const {accounts, send} = await enterAllMembers(t, 1, ['Dr Mali Simukda, M.D.', 'Assistant Professor Mali Simukda'])
+  t.true((await send('none')).text.includes(`มีบัญชีผู้ใช้ ${accounts[0]?.accountName} อยู่แล้ว`))
 })
