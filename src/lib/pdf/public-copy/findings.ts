@@ -8,6 +8,7 @@ export type PublicationObstacle =
   | 'hiddenColumns'
   | 'hiddenCells'
   | 'hiddenText'
+  | 'concealedText'
   | 'hiddenSlides'
   | 'hiddenObjects'
   | 'comments'
@@ -18,6 +19,8 @@ export type PublicationObstacle =
   | 'pictures'
   | 'markup'
   | 'croppedPages'
+  | 'croppedPictures'
+  | 'textOffPage'
   | 'unreadable'
 
 /**

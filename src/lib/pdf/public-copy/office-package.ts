@@ -3,6 +3,7 @@
 import {posix} from 'node:path'
 import {unzipParts, zipParts} from '#lib/zip'
 import type {Findings, PublicationObstacle} from './findings.ts'
+import {hasBackdrop, listWordColourStyles} from './office-colours.ts'
 import {createDocumentRules, listHiddenWordStyles} from './office-rules.ts'
 import {
   blankLocalPaths,
@@ -124,8 +125,10 @@ export async function copyOfficeFile(file: Buffer, findings: Findings): Promise<
   const {used, relationships} = collectUsedParts(parts, findings)
   const xmlOf = (wanted: string) => used.values().find(({type}) => type === wanted)?.xml ?? ''
   if (xmlOf('officeDocument') === '') throw new Error('no document')
-  const workbook = new WorkbookInspection(findings, xmlOf('officeDocument'), xmlOf('styles'))
+  const workbook = new WorkbookInspection(findings, [...used.values()])
   const hiddenStyles = listHiddenWordStyles(xmlOf('styles'))
+  const colourStyles = listWordColourStyles(xmlOf('styles'))
+  const hasSharedBackdrop = used.values().some(({type, xml}) => type !== 'slide' && hasBackdrop(type, xml ?? ''))
   for (const {id, type, xml} of used.values()) if (type === 'worksheet') workbook.inspectSheet(id, xml ?? '')
   const copy = new Map<string, Buffer>([[contentTypesName, Buffer.of()]])
   for (const [name, xml] of relationships) {
@@ -135,8 +138,10 @@ export async function copyOfficeFile(file: Buffer, findings: Findings): Promise<
   for (const [name, {type, xml: original}] of used) {
     const xml = type === 'sharedStrings' ? workbook.removeUnusedStrings(original ?? '') : original
     const part = parts.get(name) ?? Buffer.of()
-    if (xml !== null && type !== 'worksheet')
-      inspectXml(xml, findings, createDocumentRules(findings, type, hiddenStyles))
+    if (xml !== null && type !== 'worksheet') {
+      const isOnBackdrop = hasSharedBackdrop || hasBackdrop(type, xml)
+      inspectXml(xml, findings, createDocumentRules(findings, type, {hiddenStyles, colourStyles, isOnBackdrop}))
+    }
     if (xml !== null) copy.set(name, Buffer.from(xml))
     else copy.set(name, type === 'font' ? part : copyPicture(name, part, findings))
   }

@@ -1,7 +1,9 @@
 // Finds what is hidden in the text, the slides and the drawings of Microsoft Office files.
 import {isXmlTrue} from '#lib/sheets/parse'
+import {type ColourStyle, unknownColour} from './colours.ts'
 import type {Findings} from './findings.ts'
-import {findAncestor, readAttribute, walkXml, type XmlElement, type XmlRules} from './parts.ts'
+import {markSlideColours, markWordColours} from './office-colours.ts'
+import {findAncestor, inspectCrop, readAttribute, walkXml, type XmlElement, type XmlRules} from './parts.ts'
 
 export const hasFlag = (element: XmlElement, name: string): boolean => isXmlTrue(readAttribute(element, name) ?? null)
 
@@ -51,18 +53,42 @@ function markHiddenShape(element: XmlElement): void {
   if (control) control.hides = false
 }
 
+/** Reads the shares that are cut off a picture's sides. Their unit is a thousandth of a percent, or 1/65,536 with `f`. */
+function readCrop(element: XmlElement): number[] {
+  const isLegacy = element.name === 'imagedata'
+  return (isLegacy ? ['cropleft', 'croptop', 'cropright', 'cropbottom'] : ['l', 't', 'r', 'b']).map((side) => {
+    const value = readAttribute(element, side) ?? ''
+    return (
+      Number.parseFloat(value) / (value.endsWith('%') ? 100 : value.endsWith('f') ? 65_536 : isLegacy ? 1 : 100_000)
+    )
+  })
+}
+
+type Look = {
+  hiddenStyles: ReadonlySet<string | undefined>
+  colourStyles: ReadonlyMap<string | undefined, ColourStyle>
+  isOnBackdrop: boolean
+}
+
 /** Returns the rules for a part, given the type of its relationship. */
-export const createDocumentRules = (
-  findings: Findings,
-  type: string,
-  hiddenStyles: ReadonlySet<string | undefined>,
-): XmlRules => ({
-  open(element) {
-    const {name} = element
-    if (trackedChanges.test(name) && readAttribute(element, 'id') !== undefined) findings.refuse('trackedChanges')
-    if (name === 'sld' && !isXmlTrue(readAttribute(element, 'show') ?? '1')) findings.refuse('hiddenSlides')
-    markHiddenText(element, hiddenStyles)
-    // Templates keep spare shapes on their masters.
-    if (!/^slide(Layout|Master)$/.test(type)) markHiddenShape(element)
-  },
-})
+export function createDocumentRules(findings: Findings, type: string, look: Look): XmlRules {
+  let shapeName: string | undefined
+  return {
+    open(element) {
+      const {name} = element
+      if (trackedChanges.test(name) && readAttribute(element, 'id') !== undefined) findings.refuse('trackedChanges')
+      if (name === 'sld' && !isXmlTrue(readAttribute(element, 'show') ?? '1')) findings.refuse('hiddenSlides')
+      markHiddenText(element, look.hiddenStyles)
+      if (!element.parent && look.isOnBackdrop) element.colours = {fill: unknownColour}
+      if (type === 'slide') markSlideColours(element)
+      else if (/^(officeDocument|header|footer|(foot|end)notes)$/.test(type))
+        markWordColours(element, look.colourStyles)
+      // Templates keep spare shapes and cropped ornaments on their masters.
+      if (/^(slide(Layout|Master)|theme)$/.test(type)) return
+      markHiddenShape(element)
+      if (name === 'cNvPr') shapeName = readAttribute(element, 'name')
+      if (name === 'srcRect') inspectCrop(readCrop(element), shapeName, findings)
+      if (name === 'imagedata') inspectCrop(readCrop(element), readAttribute(element, 'title'), findings)
+    },
+  }
+}

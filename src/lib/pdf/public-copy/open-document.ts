@@ -4,6 +4,7 @@ import {posix} from 'node:path'
 import {columnName} from '#lib/sheets'
 import {unzipParts, zipParts} from '#lib/zip'
 import type {Findings, PublicationObstacle} from './findings.ts'
+import {createLookRule} from './open-document-look.ts'
 import {
   blankLocalPaths,
   copyPicture,
@@ -59,9 +60,9 @@ function listHiddenStyles(parts: readonly string[]): HiddenStyles {
   return hidden
 }
 
-/** Follows the position in a sheet, and marks the cells that are hidden. */
-function createCellMarker(styles: HiddenStyles): (element: XmlElement) => void {
-  let columns: {end: number; cause: PublicationObstacle | undefined}[] = []
+/** Follows the position in a sheet, marks the cells that are hidden, and returns the default style of a cell. */
+function createCellMarker(styles: HiddenStyles): (element: XmlElement) => string | undefined {
+  let columns: {end: number; cause: PublicationObstacle | undefined; style: string | undefined}[] = []
   let column = 0
   let row = 0
   return (element) => {
@@ -74,10 +75,11 @@ function createCellMarker(styles: HiddenStyles): (element: XmlElement) => void {
     if (name === 'table') [columns, row] = [[], 0]
     if (name === 'table-row') [column, row] = [0, row + count('rows')]
     if (name === 'table-column') {
-      const cause = causeOf(element, 'hiddenColumns') ?? styles.get(readAttribute(element, 'default-cell-style-name'))
-      columns.push({end: (columns.at(-1)?.end ?? 0) + count('columns'), cause})
+      const style = readAttribute(element, 'default-cell-style-name')
+      const cause = causeOf(element, 'hiddenColumns') ?? styles.get(style)
+      columns.push({end: (columns.at(-1)?.end ?? 0) + count('columns'), cause, style})
     }
-    if (!name.endsWith('table-cell') || !parent) return
+    if (!name.endsWith('table-cell') || !parent) return undefined
     const first = column
     column += count('columns')
     const cause =
@@ -89,12 +91,13 @@ function createCellMarker(styles: HiddenStyles): (element: XmlElement) => void {
         cause,
         place: `${readAttribute(findAncestor(element, 'table'), 'name')}!${columnName(first)}${row}`,
       }
+    return readAttribute(parent, 'default-cell-style-name') ?? columns.find(({end}) => end > first)?.style
   }
 }
 
-function createRules(findings: Findings, styles: HiddenStyles): XmlRules {
+function createRules(findings: Findings, styles: HiddenStyles, markLook?: ReturnType<typeof createLookRule>): XmlRules {
   const markCell = createCellMarker(styles)
-  let hasText = false
+  let cellText = ''
   return {
     open(element) {
       const read = (name: string) => readAttribute(element, name)
@@ -105,17 +108,20 @@ function createRules(findings: Findings, styles: HiddenStyles): XmlRules {
         element.hides = {cause: 'hiddenText'}
       if (/^(none|printer)$/.test(/\sdraw:display="(\w+)/.exec(element.attributes)?.[1] ?? ''))
         element.hides = {cause: 'hiddenObjects', place: read('name') ?? ''}
-      if (element.name.endsWith('table-cell')) hasText = false
-      markCell(element)
+      if (element.name.endsWith('table-cell')) cellText = ''
+      const defaultStyle = markCell(element)
+      markLook?.(element, read('style-name') ?? defaultStyle)
     },
     text(text) {
-      hasText ||= text.trim() !== ''
+      cellText += text
       return text
     },
     close(element) {
-      // A cell has a value but no text if its number format shows nothing.
-      const isBlank = element.name.endsWith('table-cell') && !hasText
-      if (!isBlank || !Number(readAttribute(element, 'value'))) return
+      if (!element.name.endsWith('table-cell')) return
+      // The text of a cell lacks its value if the number format shows nothing, or only a literal.
+      const string = readAttribute(element, 'string-value')?.replace(/\s/g, '') ?? ''
+      const lacksNumber = Number(readAttribute(element, 'value')) && !/\p{N}/u.test(cellText)
+      if (!lacksNumber && cellText.replace(/\s/g, '').includes(string)) return
       const {cause = 'hiddenCells', place = readAttribute(findAncestor(element, 'table'), 'name')} = element.hides || {}
       findings.refuse(cause, place)
     },
@@ -154,12 +160,15 @@ export async function copyOpenDocument(file: Buffer, findings: Findings): Promis
   const parts = await unzipParts(file)
   const used = collectUsedParts(parts, findings)
   if (!used.get('content.xml')) throw new Error('encrypted or damaged')
-  const styles = listHiddenStyles([used.get('styles.xml') ?? '', used.get('content.xml') ?? ''])
+  const xmlParts = [used.get('styles.xml') ?? '', used.get('content.xml') ?? '']
+  const styles = listHiddenStyles(xmlParts)
+  const markLook = createLookRule(xmlParts, parts, findings)
   const copy = new Map([['mimetype', parts.get('mimetype') ?? Buffer.of()]])
   for (const [name, xml] of used) {
     const part = parts.get(name) ?? Buffer.of()
     // A chart has styles of its own, with the same names.
-    if (xml !== null) inspectXml(xml, findings, createRules(findings, name.includes('/') ? new Map() : styles))
+    const rules = name.includes('/') ? createRules(findings, new Map()) : createRules(findings, styles, markLook)
+    if (xml !== null) inspectXml(xml, findings, rules)
     copy.set(
       name,
       xml !== null ? Buffer.from(xml) : name.startsWith('Fonts/') ? part : copyPicture(name, part, findings),

@@ -2,17 +2,23 @@
 import {stripJpegMetadata, stripPngMetadata, stripWebpMetadata} from '#lib/file-kinds'
 import {decodeEntities, scanXmlText} from '#lib/sheets/parse'
 import {readXml} from '../links/xml-tags.ts'
+import {type Colours, hasContent, hasNoContrast} from './colours.ts'
 import type {Findings, PublicationObstacle} from './findings.ts'
 
 /**
  * An XML element, named without its prefix. `hides` is set by a rule if the reader does not see the element's content,
- * and is false if the element is shown although a surrounding one is hidden.
+ * and is false if the element is shown although a surrounding one is hidden. `colours` begin as those of the parent.
  */
 export type XmlElement = {
   name: string
   attributes: string
   parent: XmlElement | undefined
   hides?: {cause: PublicationObstacle; place?: string} | false
+  colours?: Colours | undefined
+}
+
+export function addColours(element: XmlElement | undefined, colours: Colours | null): void {
+  if (element && colours) element.colours = {...element.colours, ...colours}
 }
 
 const attributePattern = /(?:^|\s)(?:[\w.-]+:)?([\w.-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/g
@@ -53,7 +59,7 @@ export function walkXml(xml: string, rules: XmlRules): void {
   scanXmlText(xml.replace(/<!(?:DOCTYPE|\[if|\[endif)[^<>]*>|<br>/g, ''), {
     open(name, attributes) {
       if (++depth > maxDepth) throw new Error('nested too deeply')
-      current = {name, attributes, parent: current}
+      current = {name, attributes, parent: current, colours: current?.colours}
       rules.open(current)
     },
     close() {
@@ -91,6 +97,9 @@ export function inspectXml(xml: string, findings: Findings, rules: XmlRules): vo
     text(text, element) {
       // Word hides the codes of index entries, which repeat visible text.
       if (text.trim() !== '' && element.name !== 'instrText') refuseIfHidden(element)
+      // The first characters let the author search for the text, without repeating it in the message.
+      if (element.colours && element.name !== 'instrText' && hasNoContrast(element.colours) && hasContent(text))
+        findings.refuse('concealedText', text.trim().slice(0, 10))
       texts.push(rules.text?.(text, element) ?? text)
       return undefined
     },
@@ -115,6 +124,15 @@ export function createElementRemover(names: string): (xml: string) => string {
 const localPath = /(?<=="|PICTURE +"|TEXT +"|LINK +")(?:file:|[a-z]:[\\/]|\\\\)[^"<]*(?=")|(?<=href=")\.\.\/[^"<]+/gi
 
 export const blankLocalPaths = (xml: string): string => xml.replace(localPath, 'about:blank')
+
+/** Trimming the edges of a logo leaves at least this share of it. */
+const minPictureShare = 0.8
+
+/** Refuses a substantially cropped picture, given the shares that are cut off its left, top, right and bottom. */
+export function inspectCrop(shares: number[], place: string | undefined, findings: Findings): void {
+  const [left = 0, top = 0, right = 0, bottom = 0] = shares.map((share) => Math.max(share || 0, 0))
+  if (Math.max(1 - left - right, 0) * (1 - top - bottom) < minPictureShare) findings.refuse('croppedPictures', place)
+}
 
 /** The beginnings of GIF, BMP, WMF, EMF and StarView pictures, which have no place of their own for an author. */
 const plainPicture = /^(GIF8|BM|\xd7\xcd\xc6\x9a|[^\0]\0\t\0|[^\0]\0\0\0.{36} EMF|VCLMTF)/s

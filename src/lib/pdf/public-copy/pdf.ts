@@ -20,6 +20,7 @@ import {
 import {extractPdfText} from '../read-text.ts'
 import type {Findings} from './findings.ts'
 import {copyJpeg, hasMetadataMarks} from './parts.ts'
+import {refuseInvisibleText} from './pdf-visibility.ts'
 
 /** The annotations whose appearance belongs to the page: links, filled-in fields and signatures. */
 const pageAnnotations = /^(Link|Widget|Watermark)$/
@@ -130,5 +131,6 @@ export async function copyPdf(file: Buffer, findings: Findings): Promise<Uint8Ar
   for (const [at, page] of pages.entries()) copyLinks(page, copy.getPage(at), findings)
   const bytes = await copy.save()
   findings.search(await extractPdfText(bytes, copy, Number.POSITIVE_INFINITY))
+  await refuseInvisibleText(copy, findings)
   return bytes
 }

@@ -188,6 +188,9 @@ test('a file with hidden content is refused at the field with the cause, and not
     ],
     ['pdf', pdfWith((pdf) => annotate(pdf, {Subtype: 'Square', IC: [0]})), 'markup', '1'],
     ['pdf', pdfWith((pdf) => pdf.getPage(0).setCropBox(0, 0, 300, 300)), 'croppedPages', '1'],
+    ['pdf', pdfWith((pdf) => pdf.getPage(0).drawText(nationalId, {x: 700})), 'textOffPage', '1'],
+    ['docx', wordFile(hiddenRun('<w:highlight w:val="black"/>')), 'concealedText', 'ลับ'],
+    ['docx', wordFile('<a:srcRect b="50000"/>'), 'croppedPictures'],
     ['pdf', buildTestPdf(['ลับ'], {userPassword: 'secret'}), 'unreadable'],
   ]
   for (const [at, [extension, bytes, cause, place]] of cases.entries()) {
