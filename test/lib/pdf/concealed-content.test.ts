@@ -207,6 +207,7 @@ test.serial(
       concealedText: {'white column': sheet('', white)},
       accepted: {
         'white heading': sheet('', `<style:table-cell-properties fo:background-color="#000080"/>${white}`),
+        'TRUE as a word': sheet('office:value="1"'),
         "a formula's text": sheet('office:string-value="Own words"'),
       },
     })

@@ -120,7 +120,9 @@ function createRules(findings: Findings, styles: HiddenStyles, markLook?: Return
       if (!element.name.endsWith('table-cell')) return
       // The text of a cell lacks its value if the number format shows nothing, or only a literal.
       const string = readAttribute(element, 'string-value')?.replace(/\s/g, '') ?? ''
-      const lacksNumber = Number(readAttribute(element, 'value')) && !/\p{N}/u.test(cellText)
+      const value = Number(readAttribute(element, 'value'))
+      // LibreOffice saves Excel's TRUE as the number 1.
+      const lacksNumber = value && !(value === 1 && cellText.trim()) && !/\p{N}/u.test(cellText)
       if (!lacksNumber && cellText.replace(/\s/g, '').includes(string)) return
       const {cause = 'hiddenCells', place = readAttribute(findAncestor(element, 'table'), 'name')} = element.hides || {}
       findings.refuse(cause, place)

@@ -70,7 +70,8 @@ export class WorkbookInspection {
         if (pattern !== 'none') fills[fills.length - 1] = pattern === 'solid' ? readColour(element) : unknownColour
       }
       if (parent?.name === 'cellXfs') {
-        const [text, fill] = [fonts[Number(read('fontId'))], fills[Number(read('fillId'))]]
+        const text = fonts[Number(read('fontId'))]
+        const fill = fills[Number(read('fillId'))]
         this.#formats.push({text, fill, masked: listMaskedValues(codes.get(read('numFmtId')) ?? 'General')})
       }
       if (name === 'si') this.#runColours.push([])
