@@ -28,30 +28,22 @@ const atSentenceStart = /(?:^|[.!?\n])[\s"“(]*$/
 const beforeNameMarker =
   /^(?:['’]s\b| (?:said|says|saw|told|asked|paid|reported|complained|witnessed|wrote|was|is|has|had)\b|[ .]*(?:\n|$))/i
 const capitalisedWord = /^\p{Lu}\p{Ll}/u
-const functionWord = /^(?:by|from|of|to|and|with|for|dear|is|am|that|when)$/i
+const beforeBusiness = /^(?: \p{Lu}\p{Ll}+){0,2} (?:Shop|Store|Restaurant|Caf[eé]|Salon|Farm|Trading|Company)/u
 
 const isNaming = (word: string, before: string): boolean =>
   afterNaming.test(before) || (afterIntroduction.test(before) && !isEverydayUse(word))
 
-const isEverydayUse = (word: string) => everydayWords.has(word.toLowerCase()) && !capitalisedWord.test(word)
+export const isEverydayEnglishWord = (word: string): boolean => everydayWords.has(word.toLowerCase())
+
+const isEverydayUse = (word: string) => isEverydayEnglishWord(word) && !capitalisedWord.test(word)
 
 function isUsedAsName(word: string, before: string, after: string): boolean {
   if (isNaming(word, before)) return true
   if (afterTitle.test(before)) return !(isEverydayUse(word) && /miss\W*$/.test(before))
-  if (!everydayWords.has(word.toLowerCase())) return /^\p{Lu}/u.test(word) || !afterDeterminer.test(before)
+  if (capitalisedWord.test(word) && beforeBusiness.test(after)) return true
+  if (!isEverydayEnglishWord(word)) return /^\p{Lu}/u.test(word) || !afterDeterminer.test(before)
   if (isEverydayUse(word) || afterDatePart.test(before) || /^ (?:\d|\p{Lu}\p{Ll})/u.test(after)) return false
   return !atSentenceStart.test(before) || beforeNameMarker.test(after)
-}
-
-/** Whether the word beside a name makes it the name of another person: another surname, or another first name. */
-function isPartOfOtherName(words: readonly string[], word: string, before: string, after: string): boolean {
-  const isOther = (other = '') =>
-    capitalisedWord.test(other) &&
-    !functionWord.test(other) &&
-    !words.some((own) => own.toLowerCase() === other.toLowerCase())
-  if (word.toLowerCase() === words[0]?.toLowerCase()) return isOther(/^ (\p{L}+)/u.exec(after)?.[1])
-  const [, earlier = '', previous] = /^(.*?)(\p{L}+) $/su.exec(before) ?? []
-  return isOther(previous) && !afterTitle.test(before) && (afterTitle.test(earlier) || !atSentenceStart.test(earlier))
 }
 
 export const isLatinWord = (word: string): boolean => /^\p{Script=Latin}[\p{Script=Latin}'’-]+$/u.test(word)
@@ -68,8 +60,7 @@ export function findLatinNameMentions(text: string, words: readonly string[]) {
     const before = text.slice(Math.max(0, start - contextLength), start)
     const after = text.slice(end, end + contextLength)
     if (!isUsedAsName(word, before, after)) return []
-    const isAlone = !isPartOfOtherName(words, word, before, after)
-    return {start, end, words: word, isCertain: isNaming(word, before), isAlone}
+    return {start, end, words: word, isCertain: isNaming(word, before)}
   })
 }
 

@@ -50,12 +50,16 @@ export {compareThaiText, sortInThaiOrder} from './in-thai-order.ts'
 export type {Lang} from './lang.ts'
 export {createSimilarTextMatcher, maxSimilarityTextLength} from './likeness.ts'
 export {
+  assessMentions,
   createOtherPeopleRedactor,
   findFirstNameOnlyMentions,
+  findMentionsToRedact,
   findPersonMentions,
   findTitledFirstNames,
-  findUnambiguousPersonMentions,
+  findUnmarkedNames,
+  isOtherFullName,
   type Mention,
+  type MentionLevel,
   redactMentions,
 } from './mentions.ts'
 export {formatBaht, readBaht, readLedgerAmount} from './money.ts'

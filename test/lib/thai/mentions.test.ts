@@ -1,7 +1,8 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {PersonIdentifiers} from '#lib/thai/mentions.ts'
-import {findPersonMentions, findUnambiguousPersonMentions, redactMentions, thaiDigits} from '#thai'
+import {isRomanisationOf} from '#lib/thai/romanisation.ts'
+import {findMentionsToRedact, findPersonMentions, redactMentions, thaiDigits} from '#thai'
 import {getPropertyTestRunCount} from '../../support/property-runs.ts'
 
 const nobody = {name: null, address: null, phone: null, email: null}
@@ -69,7 +70,7 @@ test('searching for mentions never throws, whatever characters the name, address
 })
 
 const mask = (text: string, name: string, namesakes = '') =>
-  redactMentions(text, findUnambiguousPersonMentions(text, {...nobody, name}, namesakes), '#')
+  redactMentions(text, findMentionsToRedact(text, {...nobody, name}, namesakes), '#')
 
 test('an English first name or surname is redacted on its own, in any letter case and with any title', (t) => {
   for (const name of ['Mrs Malee Srisuk', 'malee srisuk', 'Dr. MALEE SRISUK', 'Khun Malee Srisuk'])
@@ -104,11 +105,36 @@ test('an English name that is an everyday word is redacted only where it is used
   )
 })
 
-test('another person with the same first name or surname stays readable', (t) => {
-  for (const text of ['Mrs Malee Jaidee took it', 'It was Mr Somchai Srisuk', 'Mr Somchai Srisuk took it'])
+test('the accused with the same first name, and a relative who is named in full, stay readable', (t) => {
+  t.is(mask('Mrs Malee Jaidee took it', 'Mrs Malee Srisuk', 'Malee Jaidee'), 'Mrs Malee Jaidee took it')
+  t.is(mask('Mr Srisuk asked Mrs Srisuk', 'นางมาลี ศรีสุข', 'นายสมชาย ศรีสุข'), 'Mr Srisuk asked Mrs #')
+  t.is(mask('He cheated Malee', 'Mrs Malee Srisuk', 'the officer who cheated Malee'), 'He cheated #')
+  for (const text of ['It was Mr Somchai Srisuk', 'Mr Somchai Srisuk took it'])
     t.is(mask(text, 'Mrs Malee Srisuk'), text)
   t.is(mask('Mr Srisuk asked Mrs Srisuk', 'Mrs Malee Srisuk', 'Mr Somchai Srisuk'), 'Mr Srisuk asked Mrs #')
   const thai = 'นางมาลีแจ้งว่านายสมชาย ศรีสุข เรียกเงิน'
   t.is(mask(thai, 'นางมาลี ศรีสุข'), 'นาง#แจ้งว่านายสมชาย ศรีสุข เรียกเงิน')
   t.is(mask(thai, 'นางมาลี ศรีสุข', 'นางมาลี ใจร้าย'), thai)
+})
+
+test('a Thai name matches its usual spellings in Latin letters, and no other word', (t) => {
+  for (const [thai, spellings, others] of [
+    ['มาลี', 'Malee Mali', 'Male Mail Meal'],
+    ['ศรีสุข', 'Srisuk Sisuk Srisook', 'Sirisak'],
+    ['แสงจันทร์', 'Saengchan Sangjan', 'Saengthong'],
+    ['ประเสริฐ', 'Prasert Prasoet', 'Present'],
+    ['สมบูรณ์', 'Somboon Sombun', 'Someone'],
+  ] as const) {
+    for (const latin of spellings.split(' ')) t.true(isRomanisationOf(latin, thai), latin)
+    for (const latin of others.split(' ')) t.false(isRomanisationOf(latin, thai), latin)
+  }
+})
+
+test('an ordinary word that sounds like a name in the other script stays readable', (t) => {
+  for (const [name, text] of [
+    ['May Long', 'ผมไม่ได้ลงชื่อ แม่ไม่มา'],
+    ['Manee Somboon', 'เขาเรียกให้มานี่ เพราะเอกสารไม่สมบูรณ์'],
+    ['นายสม มีสุข', 'Some men saw me.'],
+  ] as const)
+    t.is(mask(text, name), text)
 })

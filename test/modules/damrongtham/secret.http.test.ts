@@ -133,7 +133,9 @@ test('neither a referral nor a message to the agency can name the secret petitio
   await take(lead, 'joining', {ids: [(await secret()).id]})
   t.deepEqual(listInvalidFields(await write(lead, {what: 'นางคำมีแจ้ง'})), ['what'])
   const link = await lead.sent()
-  t.is((await link.send(officer, 'ended', {words: 'นางคำมีได้น้ำแล้ว'})).status, 422)
+  for (const words of ['นางคำมีได้น้ำแล้ว', 'ยายคำมี กลับไปเลย', 'จ่ายน้ำให้คำมีแล้ว', 'Mrs Thongdee has water'])
+    t.is((await link.send(officer, 'ended', {words})).status, 422, words)
+  t.is((await link.send(officer, 'ended', {words: 'ผู้ร้องได้น้ำแล้ว ทองคำมีราคา'})).status, 303)
 })
 
 test('the petitioner’s name is redacted from a sent referral when they ask for secrecy', async (t) => {
@@ -246,4 +248,12 @@ test('a reason is stored in the audit trail without the petitioner’s name and 
   const payloads = JSON.stringify(await deps.db.selectFrom('eventPayload').select('body').execute())
   t.notRegex(payloads, /คำมี|ทองดี|000-?0045|000-?0099/)
   t.regex(payloads, /โทรแจ้ง.*ปกปิด.*แก้ .*ปกปิด/)
+})
+
+test('a note on a case cannot use a secret petitioner’s first name as a name', async (t) => {
+  const {secret, officer} = await centre(t)
+  const {address} = await secret()
+  const note = (words: string) => officer.postJson(`${address}/noting`, {words})
+  t.deepEqual(listInvalidFields(await note('ยายคำมี มาติดต่ออีกครั้ง')), ['words'])
+  t.deepEqual(listInvalidFields(await note('นายสม ทองดี ว่าทองคำมีราคา')), [])
 })

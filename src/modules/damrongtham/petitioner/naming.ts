@@ -6,8 +6,10 @@ import {
   cleanText,
   createOtherPeopleRedactor,
   findFirstNameOnlyMentions,
+  findMentionsToRedact,
   findPersonMentions,
   findTitledFirstNames,
+  findUnmarkedNames,
   type Mention,
   redactMentions,
 } from '#thai'
@@ -18,13 +20,15 @@ import type {MatterTable} from '../matter/tables.ts'
 import {listJoinedPetitioners, listPetitioners, type Petitioner} from './petitioner.store.ts'
 
 /**
- * Finds the petitioners' identifying details in a text. An address counts only for confidential or anonymous
- * petitioners, because it may also be the location of the problem.
+ * Finds the petitioners' identifying details in a text. An address, which may also be the location of the problem, and
+ * a name that no context marks as one count only for confidential or anonymous petitioners.
  */
 export const findPetitionerMentions = (text: string, petitioners: readonly Petitioner[]): Mention[] =>
   petitioners.flatMap(({identity, ...matter}) => {
     if (!identity) return []
-    const found = findPersonMentions(text, isProtectedPetitioner(matter) ? identity : {...identity, address: null})
+    const found = isProtectedPetitioner(matter)
+      ? [...findPersonMentions(text, identity), ...findUnmarkedNames(text, identity.name)]
+      : findPersonMentions(text, {...identity, address: null})
     const hidesName = matter.mayShare === 0 && matter.petitionerKind !== 'group' && matter.petitionerKind !== 'agency'
     return found.filter(({isCertain}) => isCertain || hidesName)
   })
@@ -89,22 +93,35 @@ export function createPetitionerRedactor(
 
 const isPerson = ({petitionerKind}: Petitioner): boolean => petitionerKind !== 'group' && petitionerKind !== 'agency'
 
-/** Validates that the centre's own texts identify no petitioner, because every reader of the matter sees them. */
-export const validateInternalTexts = async (
+/**
+ * Validates that the centre's own texts identify no petitioner, because every reader of the matter sees them. A
+ * confidential petitioner's first name or surname counts where it is used as a name.
+ */
+export async function validateInternalTexts(
   db: Reader,
   keys: Keys,
   matter: MatterTable,
   texts: Record<string, string | null | undefined>,
-): Promise<Problem[]> =>
-  validateNoPetitionerNamed(texts, (await listJoinedPetitioners(db, keys, matter)).filter(isPerson), true)
+): Promise<Problem[]> {
+  const petitioners = (await listJoinedPetitioners(db, keys, matter)).filter(isPerson)
+  const secret = petitioners.filter(isProtectedPetitioner).flatMap(({identity}) => identity ?? [])
+  return Object.entries(texts).flatMap(([field, typed]) => {
+    const text = cleanText(typed ?? '')
+    const names = secret.flatMap((identity) => findMentionsToRedact(text, {...identity, address: null}))
+    return mentionProblems(field, [
+      ...findPetitionerMentions(text, petitioners).filter(({isCertain}) => isCertain),
+      ...names.filter(({isDoubtful}) => !isDoubtful),
+    ])
+  })
+}
 
-/** Redacts a matter's petitioner from a reason. */
+/** Redacts a matter's petitioner from a reason. A confidential petitioner's first name or surname is redacted too. */
 export async function redactPetitionerFromReason(db: Reader, keys: Keys, matterId: string, reason: string) {
   const petitioners = (await listPetitioners(db, keys, [matterId])).filter(isPerson)
-  return redactMentions(
-    reason,
-    findPetitionerMentions(reason, petitioners).filter(({isCertain}) => isCertain),
-  )
+  return redactMentions(reason, [
+    ...findPetitionerMentions(reason, petitioners).filter(({isCertain}) => isCertain),
+    ...findPetitionerMentions(reason, petitioners.filter(isProtectedPetitioner)),
+  ])
 }
 
 /** Keeps petitioners out of the audit trail, whose reasons can be neither corrected nor redacted later. */

@@ -1,6 +1,6 @@
 // A complainant's identity is stored separately from the docket, encrypted with a key that is used for nothing else.
 import {decryptFieldText, derivePurposeKey, encryptFieldText, type Keys, readJson} from '#lib'
-import {findUnambiguousPersonMentions, listSelfIntroducedNames, redactMentions} from '#thai'
+import {findMentionsToRedact, listSelfIntroducedNames, redactMentions} from '#thai'
 import {docketPath} from '../docket/docket.ts'
 
 declare module '#core' {
@@ -81,6 +81,6 @@ export function decryptComplainantIdentity(
 export function redactComplainant(text: string, identity: ComplainantIdentity | null, against?: string | null): string {
   if (identity === null) return text
   const people = [identity, ...listSelfIntroducedNames(text).map((name) => ({...identity, name}))]
-  const mentions = people.flatMap((person) => findUnambiguousPersonMentions(text, person, against ?? ''))
+  const mentions = people.flatMap((person) => findMentionsToRedact(text, person, against ?? ''))
   return redactMentions(text, mentions, '[ผู้ร้อง]')
 }

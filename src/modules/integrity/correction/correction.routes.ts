@@ -14,6 +14,7 @@ import {docketStepPath, docketStepSubject} from '../docket/docket.ts'
 import {buildDocketRedirectOptions, canStillReadDocket, createDocketFormGroup} from '../docket/docket-form.ts'
 import {lockDocket, requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
+import {clearNameConfirmations} from '../step/disclosure.ts'
 import {listOrderNumberConfirmations} from '../step/order-number.ts'
 import {docketStepDocumentTemplate} from '../step/paper.ts'
 import {canEditStepDocumentNumber} from '../step/step.actions.ts'
@@ -79,7 +80,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
         ...buildFormWidgets(stepCorrectionFields, 'docket', t, {wrongScans}).visible,
       ]
       const definition = {fields, submission: newId(), version: await loadStepVersion(deps.db, row)}
-      const values = state.values ?? (await restoreStepAnswers(kind, at, row))
+      const values = state.values ?? clearNameConfirmations(await restoreStepAnswers(kind, at, row))
       const shown = await page()
       return {...shown, form: {...formModel(definition, values, state.problems, t), confirmed: shown.form.confirmed}}
     },

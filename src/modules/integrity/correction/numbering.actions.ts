@@ -7,6 +7,7 @@ import {docketStepById} from '../docket/docket.store.ts'
 import {lockDocket} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {findDocketStepKind} from '../kinds.ts'
+import {allNamesConfirmed} from '../step/disclosure.ts'
 import {thai} from '../step/paper.ts'
 import {recordStepDocumentNumber} from '../step/step.actions.ts'
 import {restoreStepAnswers} from '../step/step-form.ts'
@@ -22,7 +23,8 @@ async function redateStep(tx: Tx, deps: Deps, row: DocketStepTable, onDay: Day):
   if (!canCorrectDocketStep(row)) throw invalidField('signedOn', 'docket.problem.signedOnAnotherDay', {day: row.onDay})
   const at = buildStepCorrectionContext(buildStepContext(tx, deps, await lockDocket(tx, row.docketId)), row)
   const answers = await restoreStepAnswers(orNotFound(findDocketStepKind(row.kind)), at, row)
-  const body = {...answers, onDay, reason: thai('docket.number.redated')}
+  // The text does not change, and this form has no place for a confirmation.
+  const body = {...answers, ...allNamesConfirmed, onDay, reason: thai('docket.number.redated')}
   await correctStep(tx, deps, row, {body, uploads: [], version: await loadStepVersion(tx.db, row)}).catch((error) => {
     const problem = error instanceof Refusal && error.problems[0]
     throw problem ? invalidField('signedOn', problem.message.key, problem.message.values) : error

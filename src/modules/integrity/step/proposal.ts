@@ -24,12 +24,7 @@ import type {DocketStepTable} from '../docket/tables.ts'
 import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
-import {
-  createSecretComplainantDetector,
-  namesComplainantMessage,
-  selectOutgoingTexts,
-  selectTextsForAccused,
-} from './disclosure.ts'
+import {allNamesConfirmed, createSecretComplainantDetector, selectTextsForAccused} from './disclosure.ts'
 import {issuedStepDocumentTemplate} from './issued-paper.ts'
 import {
   type ArchivedDocument,
@@ -40,7 +35,7 @@ import {
 import {determinePaperStepSafeguards} from './signer.ts'
 import {applyStepEffects, recordOrSubmitDocketStep} from './step.actions.ts'
 import {type DocketStepContext, readStepDocument, type StepDocument, type StepKind} from './step.ts'
-import {parseStepForm} from './step-form.ts'
+import {parseStepForm, restoreOutgoingTexts} from './step-form.ts'
 import {buildOrderCoveringMemo, collectDocumentTexts, parseStoredStepDocument} from './step-wording.ts'
 import {buildStepContext, getNextStepSequence} from './step-write.ts'
 
@@ -159,8 +154,12 @@ async function listDisclosures(at: DocketStepContext, kind: StepKind, row: Docke
   const [witness] = validateWitnessAnonymity(at, {...selectTextsForAccused(kind, answers), wording}, true)
   if (witness) return [witness.message]
   const head = Object.values(await loadStepLetterChanges(at.db, row.id))
-  const texts = [...Object.values(selectOutgoingTexts(kind, answers, paper)), wording, ...head]
-  return texts.some(await createSecretComplainantDetector(at)) ? [namesComplainantMessage] : []
+  const outgoing = await restoreOutgoingTexts(kind, at, readJson(row.typed ?? '{}'), paper ?? null)
+  const texts = {...outgoing.texts, wording: [wording, ...head].join('|')}
+  const detect = await createSecretComplainantDetector(at)
+  return detect({...outgoing, texts})
+    .slice(0, 1)
+    .map(({message}) => message)
 }
 
 /**
@@ -186,7 +185,7 @@ async function changedFacts(now: DocketStepContext, kind: StepKind, row: DocketS
   const stored = restoreDefaultWording(row.paper)
   // Clear the order number before validating the saved form input again. The number is now in use by this very step, so
   // it would be rejected as a duplicate. The names in the text are not in question here.
-  const body = {...readJson(row.typed), namesChecked: 'yes', ...(kind.isOrder && {letter: ''})}
+  const body = {...readJson(row.typed), ...allNamesConfirmed, ...(kind.isOrder && {letter: ''})}
   try {
     const {paper} = (await parseStepForm(kind, {...at, proposedText: JSON.stringify(stored)}, body, [])).step
     return paper ? diffDocumentLines(stored, paper) : []

@@ -1,6 +1,6 @@
 // Determines who may reword a docket step's document, until when, and what the new wording must not reveal.
 import {type Actor, type Deps, type Reader, recordReadAccess, type Tx} from '#core'
-import {conflict, forbidden, orNotFound} from '#lib'
+import {conflict, forbidden, orNotFound, readJson} from '#lib'
 import {findOpenDecision, listDecisionSteps, withdrawRequest} from '#services/approvals'
 import {
   type DocumentAuthorAccess,
@@ -119,6 +119,9 @@ export const requireStepAuthor: DocumentAuthorGuard = async (deps, db, caller, i
   const form = parseStoredStepDocument(row)?.form
   const leavesDocket = kind?.handed === true || form === 'order' || form === 'letter' || row.kind === 'sent-on'
   const validateComplainant = await createSecretComplainantGuard({...dossier, deps, db}, caller)
+  const {otherNames} = readJson<{otherNames?: unknown}>(row.typed ?? '{}')
+  const findComplainant = (wording: string, unconfirmed: string[]) =>
+    validateComplainant({texts: {wording}, unconfirmed, otherNames})
   const isProposed = row.state === 'proposed'
   const seen = {unitId: docket.unitId, after: {step: row.kind}}
   return {
@@ -128,11 +131,15 @@ export const requireStepAuthor: DocumentAuthorGuard = async (deps, db, caller, i
     checkText(wording) {
       if (!leavesDocket) return []
       const witnesses = validateWitnessAnonymity(dossier, {wording}, true)
-      return (witnesses.length > 0 ? witnesses : validateComplainant({wording})).map(({message}) => message)
+      return (witnesses.length > 0 ? witnesses : findComplainant(wording, [])).map(({message}) => message)
     },
     listWordingQuestions(wording) {
-      const name = leavesDocket && findUnknownPerson(dossier, wording)
-      return name ? [{key: 'inquiry.question.namesSomebody', values: {name}}] : []
+      if (!leavesDocket) return []
+      const name = findUnknownPerson(dossier, wording)
+      return [
+        ...(name ? [{key: 'inquiry.question.namesSomebody', values: {name}}] : []),
+        ...findComplainant(wording, ['wording']).map(() => ({key: 'inquiry.question.mayNameComplainant'})),
+      ]
     },
     ...(isProposed && {afterRewording: (tx: Tx) => resubmit(tx, deps, row)}),
     secretCase: {

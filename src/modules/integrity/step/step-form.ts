@@ -10,6 +10,7 @@ import {requiredScansField} from '#services/from-paper'
 import {formatDay} from '#thai'
 import {buildFormWidgets, type Ctx, type Fields, field, type RequestState, type Upload} from '#web'
 import {zodErrorToFieldErrors} from '#web/fields'
+import {listSecretComplainants} from '../complainant/complainant.store.ts'
 import type {StepSummary} from '../docket/dossier.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
@@ -17,10 +18,17 @@ import {inquiryFieldLabels} from '../inquiry/appointees.ts'
 import {isSignerBarred} from '../power/commander.ts'
 import * as ask from './ask.ts'
 import {getEarliestStepDate} from './backdating.ts'
-import {selectOutgoingTexts, selectTextsForAccused} from './disclosure.ts'
+import {type OutgoingTexts, selectOutgoingTexts, selectTextsForAccused} from './disclosure.ts'
 import {isDocketOrderStep, validateDocketOrderNumber} from './order-number.ts'
 import {buildStepSignerWidget} from './signer.ts'
-import type {CommonStepFormInput, DocketStepContext, FieldErrorCallback, StepDraft, StepKind} from './step.ts'
+import type {
+  CommonStepFormInput,
+  DocketStepContext,
+  FieldErrorCallback,
+  StepDocument,
+  StepDraft,
+  StepKind,
+} from './step.ts'
 
 const sharedNames = ['onDay', 'letter', 'words', 'files', 'signer']
 
@@ -42,6 +50,18 @@ const buildPaperQuestions = ({isOrder, letter}: StepKind) => ({
   signer: ask.text(200, {label: 'paperRecord.field.signer'}),
 })
 
+/** Builds the questions that let a namesake or an everyday word past the guard of a secret complainant's name. */
+async function buildSecrecyQuestions(kind: StepKind, {db, docket}: DocketStepContext): Promise<ask.StepQuestions> {
+  const mayLeaveDocket = kind.handed || kind.kind === 'sent-on' || (kind.paper && kind.kind !== 'told')
+  if (!mayLeaveDocket || (await listSecretComplainants(db, docket.id)).length === 0) return {}
+  // The answers are left out of the step's summary, where they would hint at the complainant's name.
+  const say = () => null
+  return {
+    otherNames: {...ask.optionalTextareaQuestion(1000, {...inquiryFieldLabels('otherNames'), rows: 2}), say},
+    complainantChecked: {...ask.checkboxQuestion(inquiryFieldLabels('complainantChecked')), say},
+  }
+}
+
 async function buildStepQuestions(kind: StepKind, at: DocketStepContext): Promise<ask.StepQuestions> {
   const {signed, letter, words: text} = kind
   const isTyped = !at.fromPaper && !kind.takenFrom?.(at)
@@ -54,7 +74,32 @@ async function buildStepQuestions(kind: StepKind, at: DocketStepContext): Promis
       words: (text === 'required' ? ask.multilineTextQuestion : ask.optionalTextareaQuestion)(maxTextLength, {rows: 6}),
     }),
     ...(kind.handed && {namesChecked: ask.checkboxQuestion(inquiryFieldLabels('namesChecked'))}),
+    ...(await buildSecrecyQuestions(kind, at)),
   }
+}
+
+/** Only typed text needs a confirmation. A choice from a list does not. */
+function collectOutgoingTexts(
+  kind: StepKind,
+  asks: ask.StepQuestions,
+  answers: Record<string, unknown>,
+  paper?: StepDocument | null,
+): OutgoingTexts {
+  const typed = Object.keys(asks).filter((name) => ['text', 'textarea'].includes(asks[name]?.widget.kind ?? ''))
+  const unconfirmed = answers.complainantChecked === true ? [] : typed
+  return {texts: selectOutgoingTexts(kind, answers, paper), unconfirmed, otherNames: answers.otherNames}
+}
+
+/** Collects the outgoing texts of a stored form, for the check at signature. */
+export async function restoreOutgoingTexts(
+  kind: StepKind,
+  at: DocketStepContext,
+  body: RequestState['body'],
+  paper: StepDocument | null,
+): Promise<OutgoingTexts> {
+  const {answers} = await parseStepAnswers(await buildSecrecyQuestions(kind, at), body)
+  const asks = 'complainantChecked' in answers ? await buildStepQuestions(kind, at) : {}
+  return collectOutgoingTexts(kind, asks, {...body, ...answers}, paper)
 }
 
 /**
@@ -204,7 +249,7 @@ export async function parseStepForm(
     ...draft,
     said: kind.says?.(at, draft, summary) ?? summary,
     paper,
-    outgoingTexts: selectOutgoingTexts(kind, answers, paper),
+    outgoingTexts: collectOutgoingTexts(kind, asks, answers, paper),
     typed: Object.fromEntries(names.map((name) => [name, body[name]])),
     uploads,
     isProposed,

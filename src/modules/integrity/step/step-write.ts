@@ -13,7 +13,7 @@ import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
 import {refreshDocketState} from '../docket/lock.ts'
 import {raiseAlertsForNewAccessBars} from '../docket/oversight.ts'
-import {createSecretComplainantGuard} from './disclosure.ts'
+import {createSecretComplainantGuard, type OutgoingTexts} from './disclosure.ts'
 import {type ArchivedDocument, addProvinceToAddressee, docketStepDocumentTemplate} from './paper.ts'
 import type {DocketStepContext, StepDocument, StepDraft} from './step.ts'
 
@@ -39,8 +39,7 @@ export type NewStep<K extends DocketStepName = DocketStepName> = Pick<StepDraft<
     paper?: StepDocument | undefined
     uploads?: readonly Upload[]
     typed?: object
-    /** The answers that the accused or another body will read, by field. */
-    outgoingTexts?: Record<string, string>
+    outgoingTexts?: OutgoingTexts
     /** True if the step is submitted for signature and does not count until it is signed. */
     isProposed?: boolean
     /** The name of the person who signed the step on paper. */

@@ -11,6 +11,7 @@ import {buildDocketRedirectOptions, canStillReadDocket, createDocketFormGroup} f
 import type {Dossier} from '../docket/dossier.ts'
 import {requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
+import {clearNameConfirmations} from './disclosure.ts'
 import {issuedStepDocumentTemplate} from './issued-paper.ts'
 import {listOrderNumberConfirmations} from './order-number.ts'
 import {buildAmendmentNotices} from './paper.ts'
@@ -60,7 +61,8 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       const {from, step} = parseQueryParams(ctx)
       const {fields, first} = await buildStepForm(kind, at, t, ctx)
       const earlier = from === undefined ? null : (await requireDocketStep(deps, at, from)).typed
-      const values = state.values ?? (earlier ? (readJson(earlier) as FormValues) : {...first, step})
+      const values =
+        state.values ?? (earlier ? clearNameConfirmations(readJson(earlier) as FormValues) : {...first, step})
       const shown = await page()
       const replaces = from ?? ctx.state.body.replaces
       return {

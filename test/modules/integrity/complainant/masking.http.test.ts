@@ -33,10 +33,11 @@ test('the cover sheet contains no text from the complaint', async (t) => {
   t.notRegex(text, new RegExp(`เรียกรับเงิน|ขอเงินก่อน|หัวหน้าฝ่าย|${telling}`))
 })
 
-test('a complainant’s first name is redacted from the complaint’s text, but another person with the same first name is not', async (t) => {
+test('a complainant’s first name is redacted from the complaint’s text, but the accused with the same first name is not', async (t) => {
   const {report, deps} = await setUpComplaintPortal(t)
   await report({
     ...namedComplainantInput,
+    against: 'นางสมศรี ใจร้าย',
     address: '7 หมู่ 2 บ้านนาทดลอง',
     what: 'ดิฉันนางสมศรี อยู่บ้านนาทดลอง ถูกนางสมศรี ใจร้าย ขอเงิน',
   })
@@ -84,5 +85,20 @@ test('an English complaint loses the complainant’s first name and surname, als
     t.notRegex(text, /Malee|Srisuk/)
     t.regex(text, /Mr Somchai told Mrs \[ผู้ร้อง\] to pay/)
     t.regex(text, /I have the receipt/)
+  }
+})
+
+test('a complaint hides its writer’s name whatever follows it, and in either script', async (t) => {
+  const {report, deps} = await setUpComplaintPortal(t)
+  for (const [name, marked] of [
+    ['นางคำมี แสงจันทร์', 'ยาย<คำมี> กลับไปเลย แล้ว นาง<คำมี> มาติดต่ออีกครั้ง ป้า<คำมี> ถูกด่า'],
+    ['นางคำมี แสงจันทร์', 'พูดหยาบต่อ<คำมี>ที่ร้าน<คำมี>การค้า ว่าทองคำมีราคา ในคืนที่ไม่มีแสงจันทร์'],
+    ['Mrs Malee Srisuk', 'I own <Malee> Noodle Shop. Auntie <Srisuk> paid.'],
+    ['มาลี ศรีสุข', 'Mr Somchai told Mrs <Srisuk> to mail it. <Malee> paid. Male staff saw it.'],
+    ['Mrs Malee Srisuk', 'นายสมชายด่า<มาลี> <ศรีสุข> ที่มาลงชื่อ'],
+  ] as const) {
+    const {id} = await report({...namedComplainantInput, name, what: marked.replace(/[<>]/g, '')})
+    const {what} = await deps.db.selectFrom('docket').select('what').where('id', '=', id).executeTakeFirstOrThrow()
+    t.is(what, marked.replace(/<.*?>/g, '[ผู้ร้อง]'))
   }
 })

@@ -27,10 +27,10 @@ type Office = Pick<Awaited<ReturnType<typeof setUpComplaintCaseOffice>>, 'deps' 
 const identity = {name: 'นางมาลี ศรีสุข', phone: '081-234-5678', email: 'm@example.com', address: null, nationalId: null}
 const untitled = 'ตามที่มาลี ศรีสุข ให้ข้อมูล'
 
-const addMalee = ({deps, bySystem}: Office, docketId: string, wantsSecrecy = true) =>
+const addMalee = ({deps, bySystem}: Office, docketId: string, wantsSecrecy = true, name = identity.name) =>
   bySystem(async (tx) =>
     addComplainant(tx, deps.keys, (await lockDocket(tx, docketId)).docket, {
-      identity,
+      identity: {...identity, name},
       wantsSecrecy,
       namesGovernor: false,
       letterHash: '0'.repeat(64),
@@ -40,6 +40,7 @@ const addMalee = ({deps, bySystem}: Office, docketId: string, wantsSecrecy = tru
 const listFieldsRefusedWith = (answer: TestResponse, message: RegExp) =>
   Object.entries(answer.json().error?.fields ?? {}).flatMap(([name, text]) => (message.test(String(text)) ? name : []))
 const needsConfirmation = /มีชื่อบุคคลอื่น/
+const mayNameComplainant = /ยืนยันว่าข้อความไม่ได้กล่าวถึงผู้ร้อง/
 const namesComplainant = /ทำให้ทราบตัวผู้ร้อง/
 
 /** The fields that the accused reads, on the step's own document or on a later one. */
@@ -153,7 +154,102 @@ test('a confirmation lets another name into a penalty order, but not the secret 
     texts.map(() => [officer.accountId, null]),
   )
   t.regex((await head.get(address)).text, /พิมพ์ข้อความที่ทำให้ทราบตัวผู้ร้อง/)
-  t.is((await order('ด่าว่านางมาลี ใจงาม', {namesChecked: 'yes'})).status, 200)
+})
+
+const ticks = {namesChecked: 'yes', complainantChecked: 'yes'}
+const khammi = 'นางคำมี แสงจันทร์'
+
+for (const [name, texts] of Object.entries({
+  [khammi]: [
+    'คุณคำมี ยืนยันว่าถูกด่า',
+    'ยายคำมี มาติดต่อราชการ',
+    'คุณยายคำมี มาติดต่อราชการ',
+    'ป้าคำมี ถูกเจ้าหน้าที่ด่า',
+    'นางคำมี มาติดต่อราชการ',
+    'ร้านคำมีการค้า',
+    'นายสม แสงจันทร์ มาด้วย',
+    'Mrs Saengchan came',
+  ],
+  'Mrs Malee Srisuk': ['owner of Malee Noodle Shop', 'Mrs Malee Tuesday morning', 'ด่า มาลี ศรีสุข', 'ด่านางมาลี'],
+}))
+  test(`no confirmation lets a part of the name ${name} into an order, whatever follows it`, async (t) => {
+    const office = await penaltyCase(t)
+    await addMalee(office, office.id, true, name)
+    for (const words of texts)
+      t.deepEqual(listFieldsRefusedWith(await office.order(words, ticks), namesComplainant), ['words'], words)
+    t.is((await office.order('ด่าผู้มาติดต่อราชการ', ticks)).status, 200)
+  })
+
+test('a word that may be the complainant’s name needs its own confirmation, and the question is logged', async (t) => {
+  const office = await penaltyCase(t)
+  const {order, id, listViewings, sign} = office
+  await addMalee(office, id, true, khammi)
+  const texts = ['พูดหยาบต่อคำมีที่มาติดต่อ', 'ทองคำมีราคา', 'คืนนั้นไม่มีแสงจันทร์']
+  for (const words of texts) {
+    const answer = await order(words, {namesChecked: 'yes'})
+    t.deepEqual(listFieldsRefusedWith(answer, mayNameComplainant), ['words'], words)
+    t.notRegex(answer.text, /คำมี|แสงจันทร์/)
+  }
+  t.is((await listViewings()).length, texts.length)
+  t.is((await order('ทองคำมีราคา คืนนั้นไม่มีแสงจันทร์', {complainantChecked: 'yes'})).status, 200)
+  t.is((await sign()).status, 200)
+})
+
+test('a text in another script than the complainant’s name needs a confirmation, which is not a viewing', async (t) => {
+  for (const [name, words] of [
+    [khammi, 'insulted a visitor'],
+    ['Mrs Malee Srisuk', 'ด่าผู้มาติดต่อ'],
+  ] as const) {
+    const office = await penaltyCase(t)
+    await addMalee(office, office.id, true, name)
+    t.deepEqual(listFieldsRefusedWith(await office.order(words), mayNameComplainant), ['words'], name)
+    t.deepEqual(await office.listViewings(), [])
+    t.is((await office.order(words, {complainantChecked: 'yes'})).status, 200)
+  }
+})
+
+test('a namesake whom the officer lists by full name can be named, but listing the complainant achieves nothing', async (t) => {
+  const office = await penaltyCase(t)
+  const {order, id, sign} = office
+  await addMalee(office, id, true, khammi)
+  for (const [words, otherNames] of [
+    [khammi, khammi],
+    [khammi, 'นางคำมี แสง\nแสงจันทร์'],
+    ['ด่านางคำมี', 'นางคำมี'],
+    ['ด่ายายคำมี', 'ยาย คำมี'],
+    ['ด่านางคำมี ใจงาม และยายคำมี', 'นางคำมี ใจงาม'],
+  ] as const)
+    t.deepEqual(listFieldsRefusedWith(await order(words, {...ticks, otherNames}), namesComplainant), ['words'], words)
+  t.is((await order('ด่านางคำมี ใจงาม', {namesChecked: 'yes', otherNames: 'นางคำมี ใจงาม'})).status, 200)
+  t.is((await sign()).status, 200)
+})
+
+test('an unconfirmed word blocks the signature if the complainant asks for secrecy later', async (t) => {
+  const office = await penaltyCase(t)
+  t.is((await office.order('พูดหยาบต่อคำมีที่มาติดต่อ')).status, 200)
+  await addMalee(office, office.id, true, khammi)
+  t.is((await office.sign()).status, 409)
+})
+
+test('the confirmations are cleared when a step’s form is reopened or corrected', async (t) => {
+  const office = await setUpDisciplinaryInquiryOffice(t)
+  const {id, address, take, latest} = await office.caseOf('minor')
+  await addMalee(office, id)
+  await take('charged', {...chargeInput, act: 'ด่านายดำ ถูกว่า', ...ticks})
+  const step = await latest('charged')
+  const assertCleared = async (path: string) => {
+    const {text} = await office.officer.get(path)
+    t.regex(text, /ด่านายดำ/)
+    const boxes = text.match(/<input[^>]*name="(?:names|complainant)Checked"[^>]*>/g) ?? []
+    t.deepEqual(
+      boxes.map((box) => /\schecked/.test(box)),
+      [false, false],
+      path,
+    )
+  }
+  await assertCleared(`${address}/steps/${step.id}/correction`)
+  await postDocketCorrection(office.officer, `${address}/steps/${step.id}/withdrawal`, {})
+  await assertCleared(`${address}/steps/new/charged?from=${step.id}`)
 })
 
 test('a proposed order cannot be signed once its text names a witness or a secret complainant', async (t) => {
@@ -210,6 +306,9 @@ test('an edited wording asks about another name, and a revocation cannot name th
   const wording = `${await readEditorWording(officer, editor)}\nตามที่นายดำ ถูกว่า ให้ข้อมูล`
   const {questions, confirm} = await previewDocketCorrection(officer, editor, {wording})
   t.regex(questions, needsConfirmation)
+  t.notRegex(questions, mayNameComplainant)
+  const doubtful = await previewDocketCorrection(officer, editor, {wording: `${wording} ในโซมาลีแลนด์`})
+  t.regex(doubtful.questions, mayNameComplainant)
   t.is((await confirm()).status, 303)
   t.is((await sign()).status, 200)
   t.deepEqual(listFieldsRefusedWith(await send('revoked', {step: step.id, words: untitled}), namesComplainant), [
