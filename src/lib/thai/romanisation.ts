@@ -25,7 +25,9 @@ function* listSounds(word: string): Generator<readonly string[]> {
   let leading = {spellings: [] as readonly string[], reach: 0}
   for (const [at, letter] of [...word].entries()) {
     const rest = word.slice(at + 1)
-    const [consonant, vowel, before] = [consonants, vowels, leadingVowels].map((table) => table.get(letter))
+    const consonant = consonants.get(letter)
+    const vowel = vowels.get(letter)
+    const before = leadingVowels.get(letter)
     if (before) leading = {spellings: before, reach: 2}
     // A sign can be part of a compound vowel (เสริฐ, บัว), or be silent at the end of a word (ชาติ).
     const isCompound = leading.spellings.length > 0 && /[ะาิีื]/.test(letter)
