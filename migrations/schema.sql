@@ -188,6 +188,7 @@
 -- 0202-public-copies
 -- 0203-letters-to-each-agency
 -- 0204-generated-lines
+-- 0206-stated-pay-and-former-category
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -546,7 +547,7 @@ CREATE TABLE IF NOT EXISTS official_posting (
   position_type text check (length(position_type) <= 60 and substr(position_type, -1) <> ' '),
   position_level text check (length(position_level) <= 60 and substr(position_level, -1) <> ' '),
   position_since text check (position_since like '____-__-__'),
-  unit_id text not null check (length(unit_id) = 26), line_id text check (length(line_id) = 26),
+  unit_id text not null check (length(unit_id) = 26), line_id text check (length(line_id) = 26), former_personnel_type text check (length(former_personnel_type) <= 60 and substr(former_personnel_type, -1) <> ' '),
   foreign key (official_id) references official (id),
   foreign key (unit_id) references unit (id)
 ) strict;
@@ -2844,7 +2845,7 @@ CREATE TABLE IF NOT EXISTS appraisal_share (
   scored_at text,
   scored_by_name text check (length(scored_by_name) <= 255 and substr(scored_by_name, -1) <> ' '),
   on_paper integer not null check (on_paper in (0, 1)),
-  version integer not null,
+  version integer not null, assigned_after_leaving integer check (assigned_after_leaving in (0, 1)),
   foreign key (appraisal_id) references appraisal (id),
   constraint appraisal_share_number unique (appraisal_id, number)
 ) strict;
@@ -5959,7 +5960,7 @@ CREATE TABLE IF NOT EXISTS official_leave (
   cancel_from_noon integer not null check (cancel_from_noon in (0, 1)),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, signed_as text check (length(signed_as) <= 60 and substr(signed_as, -1) <> ' '), as_signed text, ceremony_on text check (ceremony_on like '____-__-__'), returned_from text check (length(returned_from) <= 60 and substr(returned_from, -1) <> ' '), spouse_posted_on text check (spouse_posted_on like '____-__-__'),
+  version integer not null, signed_as text check (length(signed_as) <= 60 and substr(signed_as, -1) <> ' '), as_signed text, ceremony_on text check (ceremony_on like '____-__-__'), returned_from text check (length(returned_from) <= 60 and substr(returned_from, -1) <> ' '), spouse_posted_on text check (spouse_posted_on like '____-__-__'), is_fully_paid integer check (is_fully_paid in (0, 1)),
   foreign key (official_id) references official (id)
 ) strict;
 
