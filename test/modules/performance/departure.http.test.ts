@@ -204,3 +204,17 @@ test('a unit head who arrives after an appraisal period has ended can be assigne
   await recordOrderAndPutInForce(t, deps, hr, {kind: 'move-in', number: '78', effectiveOn: '1/4/2570'}, post)
   t.is(await assign(), 303)
 })
+
+test('an appraiser who is assigned after leaving stays overnight, unlike one who leaves after the assignment', async (t) => {
+  const {deps, hr, head, official, colleague, form, leave, night} = await endedRound(t)
+  const assign = async (whom: {id: string}) =>
+    postWithCurrentVersion(t, hr, `${(await form(whom)).share()}/assessor`, {assessor: name, reason: 'ประเมินในกระดาษ'})
+  const file = deps.db.selectFrom('official').select(['firstName', 'surname']).where('id', '=', head.id)
+  const name = Object.values(await file.executeTakeFirstOrThrow()).join(' ')
+  await assign(colleague)
+  await leave(head.id, '1/4/2570')
+  await assign(official)
+  await night()
+  const shares = deps.db.selectFrom('appraisalShare').select('officialId').where('assessorId', '=', head.id)
+  t.deepEqual(await shares.execute(), [{officialId: official.id}])
+})

@@ -68,7 +68,7 @@ export const appraisalResultEntity = entity('appraisal', {
 
 const ofResult = {subject: appraisalResultSubject, of: 'appraisalId', event} as const
 const period = ['startsOn', 'endsOn', 'days'] as const
-const assessor = ['assessorId', 'assessorOffice', 'assigned'] as const
+const assessor = ['assessorId', 'assessorOffice', 'assigned', 'assignedAfterLeaving'] as const
 const scored = ['state', 'scoredAt', 'scoredByName', 'onPaper'] as const
 
 export const appraisalSegments = withEvents('appraisalShare', {

@@ -51,7 +51,7 @@ export async function reassignAppraisalsToSuccessors(
     // Decide whether to look up the appraiser again for this segment (a part of the appraisal period). A segment with
     // no appraiser is skipped, because HR must first resolve a circular assignment.
     const follows = share.assigned === 1 ? gone.has(share.assessorId ?? '') : (share.assessorId ?? share.assessorOffice)
-    if (share.state === 'scored' || !follows) continue
+    if (share.state === 'scored' || share.assignedAfterLeaving === 1 || !follows) continue
     const [assessor] = listSuperiorsOrSuccessors(hierarchy, share, share.startsOn)
     const next = {assessorId: assessor?.officialId ?? null, assessorOffice: assessor?.office ?? null, assigned: 0}
     if (!hasChangedFields(share, next)) continue

@@ -124,6 +124,8 @@ export type AppraisalSegmentTable = {
    * that appraiser.
    */
   assigned: number
+  /** 1 if the assigned appraiser had already left, and so scored on paper. Such an assignment passes to no successor. */
+  assignedAfterLeaving?: number | null
   /**
    * The status of this segment of the appraisal. If a signed total score was imported instead of scoring in Mukda, the
    * status is 'scored' but `scoredAt` stays null.

@@ -119,10 +119,11 @@ export async function assignAssessor(
     await appraisalForms.update(tx, form, places)
   }
   const names = await loadOfficialAndUnitNames(tx.db, [share.assessorId, officialId], [])
+  const assignedAfterLeaving = (await findDepartedOfficialIds(tx.db, [officialId], tx.today)).size
   await appraisalSegments.change(
     tx,
     share,
-    {assessorId: officialId, assessorOffice: null, assigned: 1},
+    {assessorId: officialId, assessorOffice: null, assigned: 1, assignedAfterLeaving},
     'assessor-assigned',
     {
       subject: appraisalSubject,
