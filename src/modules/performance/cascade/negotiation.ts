@@ -17,7 +17,7 @@ import type {AgreementTable, IndicatorTable} from '../tables.ts'
 
 /**
  * An indicator that a higher-level performance agreement passes down to a lower one. `askedWeight` is the weight that
- * the lower agreement is asked to give it. It is null if the assignment was copied from last year.
+ * the lower agreement is asked to give it. It is null if no weight was recorded.
  */
 type CascadedIndicator = IndicatorTable & {scale: AgreementScale; askedWeight: number | null}
 

@@ -10,6 +10,7 @@ import {parseAgreementPeriods} from '../agreement/agreement.ts'
 import {adaptIndicatorToScaleAndPeriods} from '../agreement/change.actions.ts'
 import {createAgreementPartyFinder, getAgreementPartyLookupDate} from '../agreement/parties.ts'
 import {isLowerAgreementLevel, recordIndicatorCascaded} from '../cascade/cascade.actions.ts'
+import {saveCascadedWeight} from '../cascade/negotiation.store.ts'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import {
   lockAgreementDraft,
@@ -184,7 +185,7 @@ async function linkCascade(tx: Tx, year: number, draftIds: ReadonlySet<string>):
   const namesakes = new Map(now.map((row) => [row.key, row]))
   const successors = new Map(before.map(({id, key}) => [id, copies.get(id) ?? namesakes.get(key)]))
   const current = new Set(now.map(({id}) => id))
-  for (const {id, parentId} of before) {
+  for (const {id, parentId, weight} of before) {
     const child = successors.get(id)
     const parent = successors.get(parentId ?? '')
     if (!child || !parent || current.has(child.parentId ?? '')) continue
@@ -202,6 +203,8 @@ async function linkCascade(tx: Tx, year: number, draftIds: ReadonlySet<string>):
       draft,
       draft.indicators.map((row) => (row.id === child.id ? linked : row)),
     )
+    // Last year's weight is the requested one, so that the signers see it if the agency changes or omits the indicator.
+    await saveCascadedWeight(tx.db, agreement.id, parent.id, weight || linked.weight)
     recordIndicatorCascaded(tx, agreement, linked)
   }
 }

@@ -382,3 +382,19 @@ for (const way of ['handover', 'renewal'])
     t.is((await rowsOf(await draftOf(treasury)))[2]?.ownerOfficialId, to)
     t.is((await readAgreementPage(hr, renewal)).act, null)
   })
+
+test('a changed weight or an omitted indicator is shown for a link that was copied from last year', async (t) => {
+  const {hr, head, renew, draftOf, rowsOf} = await august(t)
+  await renew()
+  const draft = await draftOf(treasury)
+  const deviations = async () => (await readAgreementPage(hr, draft)).deviations
+  t.deepEqual(await deviations(), [])
+  const path = `${draft}/indicators/${(await rowsOf(draft))[0]?.id}`
+  const version = async () => String((await rowsOf(draft))[0]?.version)
+  const input = {...agreementIndicatorInputs[0], weight: '5', version: await version()}
+  await postExpectingRedirect(t, head.client, path, input)
+  const weights = async () => (await deviations()).filter(({asked}: {asked: string}) => asked === '40')
+  t.like(await weights(), [{offered: '5'}])
+  await postExpectingRedirect(t, head.client, `${path}/removal`, {version: await version()})
+  t.is((await weights()).length, 1)
+})
