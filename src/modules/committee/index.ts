@@ -19,6 +19,7 @@ import {calendarDuties} from './calendar-duties.store.ts'
 import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, memberAccessSyncJobName} from './committee/committee.ts'
+import {duplicateSeatListener} from './committee/duplicate-seats.actions.ts'
 import {seatAccessListener, syncAllSeatAccess} from './committee/member-access.actions.ts'
 import {firstSteps} from './first-steps.ts'
 import {createFollowUpListener} from './follow-up/follow-up.listener.ts'
@@ -135,6 +136,7 @@ export const committee: Module = {
       listen: createFollowUpListener(deps),
     },
     {hears: [agendaItemSubject, resolutionSubject, meetingSubject, minutesSubject], listen: schedulePackNumbering},
+    duplicateSeatListener,
     seatAccessListener,
     createPartyListener(deps),
     recusalListener,

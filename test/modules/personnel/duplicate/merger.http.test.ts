@@ -1,6 +1,7 @@
 import test from 'ava'
 import {asUntypedDatabase, type Deps} from '#core'
 import {newId} from '#lib'
+import {listSeatsOnDate} from '#modules/committee/meeting/seat.store.ts'
 import {columnsReferencingOfficials} from '#modules/personnel/duplicate/references.ts'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import {listServiceBreaksFromFile} from '#modules/personnel/official/tenure/index.ts'
@@ -9,6 +10,7 @@ import type {Client} from '../../../support/app.ts'
 import {serve} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
+import {insertTestCommittee, insertTestMember} from '../../../support/modules/committee/committees.ts'
 import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {
   loadOfficialAppraisal,
@@ -355,3 +357,25 @@ onceOf(test)(
     }
   },
 )
+
+test('a committee seat that both files hold is one seat after a merger, and keeps the attendance of both', async (t) => {
+  const {deps, hr, as, province, treasury, official} = await setUpPersonnelOrderOffice(t)
+  const other = await insertOfficialFromForm(deps, 2, treasury)
+  const committeeId = await insertTestCommittee(deps, province)
+  const seat = (officialId: string, more = {}) => insertTestMember(deps, committeeId, {officialId, ...more})
+  const formerTerm = await seat(other.id, {fromDay: '2022-01-01', endedOn: '2023-01-01'})
+  const kept = await seat(official.id)
+  const memberId = await seat(other.id, {fromDay: '2025-01-01'})
+  const secretary = await as({roles: ['committee-secretary']})
+  const plan = {committeeId, heldOn: '20/1/2570', startsAt: '09:30', place: 'ห้อง 1'}
+  t.is((await secretary.post('/meetings', plan)).status, 303)
+  const {id: meetingId} = await deps.db.selectFrom('meeting').select('id').executeTakeFirstOrThrow()
+  const arrival = {id: newId(), meetingId, memberId, arrivedAt: deps.clock.now(), version: 1}
+  await deps.db.insertInto('attendance').values(arrival).execute()
+  t.is((await confirm(hr, merger(official.id, other.id))).status, 303)
+  const seatsOn = async (day: string) =>
+    (await listSeatsOnDate(deps.db, committeeId, day)).map(({id, counts}) => ({id, counts}))
+  t.deepEqual(await seatsOn('2027-01-20'), [{id: kept, counts: true}])
+  t.deepEqual(await seatsOn('2022-06-01'), [{id: formerTerm, counts: true}])
+  t.deepEqual(await deps.db.selectFrom('attendance').select('memberId').execute(), [{memberId: kept}])
+})
