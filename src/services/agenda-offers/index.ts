@@ -12,6 +12,8 @@ export type AgendaProposal = {
   secret: boolean
 }
 
+export type AgendaProposalTexts = Pick<AgendaProposal, 'title' | 'background' | 'proposal'>
+
 /** A person affected by a proposed record. A committee member who is that person or a relative must be recused. */
 export type AffectedPerson = {officialId: string | null; name: string}
 
@@ -35,6 +37,11 @@ export type AgendaProposalKind = {
   ): Promise<AgendaProposal[]>
   /** The people whom the record concerns now. The committee reads them again after every event of the record. */
   concerned(db: Reader, id: string): Promise<AffectedPerson[]>
+  /**
+   * The record's texts now, if they can change after it is offered. They replace the offered texts in undecided agenda
+   * items, unless the secretary has reworded them.
+   */
+  texts?(db: Reader, id: string): Promise<AgendaProposalTexts | null>
   /** The subjects whose events can change the people concerned although they are about another record. */
   concernedDependsOn?: readonly string[]
   /**

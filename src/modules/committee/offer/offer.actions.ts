@@ -18,7 +18,7 @@ import {
   type OfferRow,
   proposedAgendaItems,
 } from './offer.store.ts'
-import {getAgendaProposalKinds, parseAffectedPeople} from './offer.ts'
+import {getAgendaProposalKinds, parseAffectedPeople, toOfferTitle} from './offer.ts'
 import {proposalSubject} from './proposal.ts'
 import type {ProposedAgendaItemTable} from './tables.ts'
 
@@ -113,7 +113,7 @@ export async function proposeRecordsToCommittee(tx: Tx, deps: Deps, input: Offer
       unitId: committee.unitId,
       subject,
       subjectId,
-      title: title.slice(0, 240).trim(),
+      title: toOfferTitle(title),
       background,
       proposal,
       secrecy: secret ? 'secret' : 'open',

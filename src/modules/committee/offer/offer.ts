@@ -24,3 +24,6 @@ export const parseAffectedPeople = ({concerned}: Pick<ProposedAgendaItemTable, '
  */
 export const getAgendaProposalKinds = (modules: readonly Module[]): Map<string, AgendaProposalKind> =>
   new Map(modules.flatMap(({offers = {}}) => Object.entries(offers)))
+
+/** Shortens a record's title to the length of an agenda item's title. */
+export const toOfferTitle = (title: string): string => title.slice(0, 240).trim()

@@ -1,4 +1,5 @@
 // Keeps the people concerned by an offer, and by its agenda items, equal to those whom the offered record concerns now.
+
 import {type Deps, type Listener, type Tx, transact} from '#core'
 import {pluckIds} from '#lib'
 import type {AffectedPerson, AgendaProposalKind} from '#services/agenda-offers'
@@ -15,6 +16,7 @@ import {listOfferedRecords, listPendingOfferedRecords, listSourcesOfItems, propo
 import {getAgendaProposalKinds, parseAffectedPeople} from './offer.ts'
 import {listOfferedMatters} from './source.store.ts'
 import type {OfferedPerson} from './tables.ts'
+import {syncOfferedTexts} from './text-sync.ts'
 
 type OfferedRecord = {subject: string; subjectId: string}
 
@@ -88,7 +90,9 @@ export function createPartyListener({modules}: Pick<Deps, 'modules'>): Listener 
       ]
       for (const record of new Map(records.map((each) => [each.subject + each.subjectId, each])).values()) {
         const kind = kinds.get(record.subject)
-        if (kind) await syncOfferedParties(tx, kind, record)
+        if (!kind) continue
+        await syncOfferedParties(tx, kind, record)
+        await syncOfferedTexts(tx, kind, record)
       }
       await tx.flush()
     },
@@ -103,7 +107,8 @@ export const syncAllOfferedParties: JobRunner = async (deps, {caller, signal}) =
     const kind = kinds.get(record.subject)
     if (!kind) continue
     await transact(deps, caller, async (tx) => {
-      if (await syncOfferedParties(tx, kind, record))
+      const hasNewTexts = await syncOfferedTexts(tx, kind, record)
+      if ((await syncOfferedParties(tx, kind, record)) || hasNewTexts)
         tx.record({type: 'committee.offer.parties-updated', subject: record.subject, subjectId: record.subjectId})
     })
   }

@@ -244,3 +244,24 @@ test('every kind of record that can be offered is known to these tests', async (
   const kinds = [...getAgendaProposalKinds((await testDeps(t)).modules).keys()]
   t.deepEqual(kinds.sort(), ['Agreement', 'ConsumerDispute', 'Finding', 'Matter', 'Order'])
 })
+
+test('the number of people in an offered order follows its lines until the item is decided', async (t) => {
+  const {deps, official, add, remove, place, decide} = await offerOrder(t)
+  const item = deps.db.selectFrom('agendaItem').select('background')
+  const background = async () =>
+    (await item.where('sourceId', 'is not', null).executeTakeFirstOrThrow()).background ?? ''
+  await add(await official('ที่สอง', 'ไกลห่าง'))
+  const placed = await place()
+  t.regex(await background(), /จำนวน 2 ราย/)
+  await deps.db
+    .updateTable('agendaItem')
+    .set({background: `${await background()}\n\nความเห็นเลขานุการ`})
+    .execute()
+  await add()
+  t.regex(await background(), /จำนวน 3 ราย.*ความเห็นเลขานุการ$/s)
+  await remove()
+  t.regex(await background(), /จำนวน 2 ราย/)
+  await decide(placed)
+  await add()
+  t.regex(await background(), /จำนวน 2 ราย/)
+})
