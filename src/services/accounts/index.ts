@@ -68,7 +68,9 @@ export {
 export {listOpenUnitNames} from './official/person.store.ts'
 export {
   correctGrantEndDate,
+  type FindPostponedStart,
   type OfficialPositionEndInput,
+  postponeGrants,
   restoreRevokedGrant,
   revokeGrantsForEndedDuty,
   secureAccountBeforeRoleRestore,

@@ -27,6 +27,7 @@ export {
   endMandatesOfOfficials,
   endOrderMandatesForOfficials,
   listMandatesInPeriod,
+  postponeMandates,
   restoreMandate,
   updateMandateCitations,
 } from './mandate-by-order.ts'

@@ -12,6 +12,7 @@ import {
 } from '#core'
 import {
   buildAccountAlert,
+  type FindPostponedStart,
   invalidateAbility,
   type MandateTable,
   type OfficialPositionEndInput,
@@ -120,6 +121,16 @@ export async function endMandatesOfOfficials(
 ): Promise<void> {
   for (const row of await lockMandatesFrom(tx.db, officialIds, on))
     if (!lost?.stays(row.fromDay, row.recordedAt)) await end(tx, row, on, lost)
+}
+
+/** Moves the start of an official's mandates to the official's arrival. */
+export async function postponeMandates(tx: Tx, officialId: string, findStart: FindPostponedStart): Promise<void> {
+  for (const row of await lockMandatesFrom(tx.db, [officialId], tx.today)) {
+    const fromDay = row.endedOn === null ? findStart(row, row.recordedAt) : null
+    if (!fromDay) continue
+    await mandates.change(tx, row, {fromDay}, 'postponed')
+    await invalidateAbility(tx.db, row.accountId)
+  }
 }
 
 /**

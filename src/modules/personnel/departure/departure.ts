@@ -149,3 +149,15 @@ export function findReachedRetirementDate(expected: ServiceTimeline, today: Day)
     ? null
     : retiresOn
 }
+
+/**
+ * Returns the arrival for which a role or mandate was prepared, if it starts too early. That is so if it was granted
+ * while the official was recorded as away, and starts during that absence.
+ */
+export function findArrivalAfterStart({statuses}: ServiceTimeline, fromDay: Day, grantedOn: Day): Day | null {
+  const at = statuses.findLastIndex(({day}) => (day ?? '') <= fromDay)
+  const away = statuses[at]
+  if (!away || !isDepartedStatus(away.status) || grantedOn < away.recordedOn) return null
+  const arrival = statuses.slice(at).find(({status}) => !offDutyStatuses.includes(status ?? ''))?.day
+  return arrival && arrival >= grantedOn ? arrival : null
+}

@@ -57,6 +57,17 @@ export async function revokeGrantsForEndedDuty(
   }
 }
 
+/** Returns the later date on which a role or mandate should start, or null if it stays as it is. */
+export type FindPostponedStart = (period: {fromDay: Day; toDay: Day | null}, grantedAt: string) => Day | null
+
+/** Moves the start of an account's roles to the official's arrival. This is automatic, so no permission is checked. */
+export async function postponeGrants(tx: Tx, accountId: string, findStart: FindPostponedStart): Promise<void> {
+  for (const grant of await lockUnrevokedGrants(tx.db, accountId)) {
+    const fromDay = isSingleRecordRole(grant.role) ? null : findStart(grant, grant.grantedAt)
+    if (fromDay) await applyGrantChange(tx, grant, {fromDay}, 'postponed')
+  }
+}
+
 /**
  * Revokes an account's password setup links before a role or signing authority is given back to it. Returns false if
  * such a link was used after the event `sinceEventId`. Someone else may then have taken over the account without a

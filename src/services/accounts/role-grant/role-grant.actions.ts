@@ -274,7 +274,7 @@ export async function applyGrantChange(
   if (!(await updateGrantAtVersion(tx.db, grant, changes))) throw conflict('refusal.changed')
   await invalidateAbility(tx.db, grant.accountId)
   const event = await buildGrantEvent(tx, verb, grant)
-  const names = (['toDay', 'endedOn'] as const).filter((name) => name in changes)
+  const names = (['fromDay', 'toDay', 'endedOn'] as const).filter((name) => name in changes)
   const days = (row: typeof changes) => Object.fromEntries(names.map((name) => [name, row[name]]))
   const before = names.length > 0 && {before: days(grant)}
   tx.record({...event, ...more, ...before, after: {...event.after, ...days(changes), ...more.after}})

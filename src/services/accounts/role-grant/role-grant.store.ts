@@ -226,7 +226,7 @@ export async function updateGrantAtVersion(
   db: Writer,
   {id, version}: {id: string; version: number},
   changes: Partial<
-    Pick<RoleGrantTable, 'confirmedBy' | 'confirmedAt' | 'revokedBy' | 'revokedAt' | 'endedOn' | 'toDay'>
+    Pick<RoleGrantTable, 'confirmedBy' | 'confirmedAt' | 'revokedBy' | 'revokedAt' | 'endedOn' | 'fromDay' | 'toDay'>
   >,
 ): Promise<boolean> {
   const {numUpdatedRows} = await db

@@ -4,14 +4,17 @@
 import {loadRecordEvents, type Reader, type RecordedEvent, readInBatches, type Tx} from '#core'
 import {
   endAccountSessions,
+  type FindPostponedStart,
   invalidateAbility,
   type OfficialPositionEndInput,
+  postponeGrants,
   revokeGrantsForEndedDuty,
 } from '#services/accounts'
-import {endMandatesOfOfficials} from '#services/mandates'
+import {endMandatesOfOfficials, postponeMandates} from '#services/mandates'
 import {bangkokDay, type Day} from '#thai'
 import {loadServiceTimelines} from '../../departure/departure.store.ts'
 import {
+  findArrivalAfterStart,
   findOffDutyStartDate,
   findReachedRetirementDate,
   listOffDutyPeriods,
@@ -56,6 +59,7 @@ export async function endRolesAfterDeparture(tx: Tx, officialIds: readonly strin
   for (const {accountId, officialId, status, isElsewhere} of holders) {
     const begun = begunOf(officialId)
     const expected = expectedOf(officialId)
+    await postponeRolesToArrival(tx, {accountId, officialId}, expected)
     async function end(on: Day, reason: string, stays: OfficialPositionEndInput['stays'] = (fromDay) => fromDay >= on) {
       const lost = {on, reason, stays, ...describeCause(tx.db, officialId)}
       await endMandatesOfOfficials(tx, [officialId], on, lost)
@@ -73,6 +77,24 @@ export async function endRolesAfterDeparture(tx: Tx, officialIds: readonly strin
     if (retiredOn) await end(retiredOn, roleEndedByRetirementReason)
   }
   await tx.flush()
+}
+
+/**
+ * Postpones the roles and mandates that would start before the official arrives. It waits for their first day, because
+ * the arrival may still be brought forward.
+ */
+export async function postponeRolesToArrival(
+  tx: Tx,
+  {accountId, officialId}: {accountId: string; officialId: string},
+  expected: ServiceTimeline,
+): Promise<void> {
+  if (!listOffDutyPeriods(expected).some(({until}) => until)) return
+  const findStart: FindPostponedStart = ({fromDay, toDay}, grantedAt) => {
+    const arrival = fromDay <= tx.today ? findArrivalAfterStart(expected, fromDay, bangkokDay(grantedAt)) : null
+    return arrival && (toDay === null || arrival <= toDay) ? arrival : null
+  }
+  await postponeGrants(tx, accountId, findStart)
+  await postponeMandates(tx, officialId, findStart)
 }
 
 /**

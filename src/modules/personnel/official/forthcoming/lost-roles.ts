@@ -20,11 +20,21 @@ import type {Task} from '#services/tasks'
 import {bangkokDay, type Day, type Lang} from '#thai'
 import type {Panel} from '#web'
 import {loadServiceTimeline, selectPendingOrderLines} from '../../departure/departure.store.ts'
-import {findReachedRetirementDate, listOffDutyPeriods, listOfficeTransferDates} from '../../departure/departure.ts'
+import {
+  findArrivalAfterStart,
+  findReachedRetirementDate,
+  listOffDutyPeriods,
+  listOfficeTransferDates,
+} from '../../departure/departure.ts'
 import {officialPath} from '../official.ts'
 import {findVisibleOfficial} from '../official-file.store.ts'
 import {offDutyStatuses} from '../official-status.ts'
-import {roleAffectingEventPattern, roleEndedByMoveReason, roleEndedByRetirementReason} from './duty.actions.ts'
+import {
+  postponeRolesToArrival,
+  roleAffectingEventPattern,
+  roleEndedByMoveReason,
+  roleEndedByRetirementReason,
+} from './duty.actions.ts'
 import {listMandatesEndedEarly, listRevokedRoleGrants, listRolesRevokedBeforeCorrection} from './lost-roles.store.ts'
 
 const shownDays = 90
@@ -34,14 +44,15 @@ type Revoked = Awaited<ReturnType<typeof listRolesRevokedBeforeCorrection>>[numb
 const revocationOf = async (db: Reader, id: string) =>
   (await loadRecordEvents(db, 'RoleGrant', id)).find(({type}) => type === 'identity.role-grant.revoked')
 
-type Ended = Pick<Revoked, 'officialId' | 'fromDay' | 'endedOn'>
+type Ended = Pick<Revoked, 'officialId' | 'fromDay' | 'endedOn' | 'grantedAt'>
 
 /**
  * Lists the dates on which an official moved, went off duty or retired, according to the current personnel file. Each
  * of these would end a role or mandate. Null stands for a departure whose date is unknown.
  */
-async function endingDays(db: Reader, {officialId, fromDay, endedOn}: Ended, today: Day) {
+async function endingDays(db: Reader, {officialId, endedOn, grantedAt, ...role}: Ended, today: Day) {
   const timeline = await loadServiceTimeline(db, officialId, 'begun')
+  const fromDay = findArrivalAfterStart(timeline, role.fromDay, bangkokDay(grantedAt)) ?? role.fromDay
   const retiredOn = findReachedRetirementDate(await loadServiceTimeline(db, officialId, 'expected'), today)
   const absences = listOffDutyPeriods(timeline).filter(
     ({until}) => !until || (until > fromDay && until > (endedOn ?? '')),
@@ -84,19 +95,26 @@ export async function restoreRolesAfterCorrection(tx: Tx, events: readonly Recor
   if (changed.size === 0) return
   const ever = {since: '', day: tx.today}
   const corrected = once(async () => pluckIds(await listRolesRevokedBeforeCorrection(tx.db, ever)))
+  const postpone = async (holder: {accountId: string; officialId: string}) =>
+    postponeRolesToArrival(tx, holder, await loadServiceTimeline(tx.db, holder.officialId, 'begun'))
   for (const grant of await listRevokedRoleGrants(tx.db, ever)) {
     const revocation = changed.has(grant.officialId) ? await revocationOf(tx.db, grant.id) : undefined
     // Restore a role only if it was revoked automatically by a change to this official's personnel file. Skip it if an
     // administrator revoked it, or if a different personnel file caused the revocation.
     if (revocation?.payload?.after?.officialId !== grant.officialId) continue
     if (await wasEndSetByHand(tx.db, grant.id)) continue
-    if (await isRevocationUnfounded(tx.db, grant, tx.today)) await restoreRevokedGrant(tx, grant, revocation.id)
-    else if (revocation.payload?.reason === roleEndedByRetirementReason || (await corrected()).includes(grant.id))
+    if (await isRevocationUnfounded(tx.db, grant, tx.today)) {
+      await restoreRevokedGrant(tx, grant, revocation.id)
+      await postpone(grant)
+    } else if (revocation.payload?.reason === roleEndedByRetirementReason || (await corrected()).includes(grant.id))
       await followCorrectedDay(tx, grant)
   }
-  for (const {officialId, ...row} of await listMandatesEndedEarly(tx.db, {day: tx.today}))
-    if (changed.has(officialId) && (await endingDays(tx.db, {...row, officialId}, tx.today)).length === 0)
-      await restoreMandate(tx, row, officialId)
+  for (const {officialId, ...row} of await listMandatesEndedEarly(tx.db, {day: tx.today})) {
+    const mandate = {...row, officialId, grantedAt: row.recordedAt}
+    if (!changed.has(officialId) || (await endingDays(tx.db, mandate, tx.today)).length > 0) continue
+    await restoreMandate(tx, row, officialId)
+    await postpone(mandate)
+  }
   await tx.flush()
 }
 

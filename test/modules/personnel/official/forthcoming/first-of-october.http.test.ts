@@ -40,9 +40,9 @@ async function office(t: ExecutionContext, file: Fields = {}, roles: Role[] = []
   return {
     ...desk,
     ...{id, admin, second, decide},
-    moveIn: () =>
+    moveIn: (effectiveOn = '1/10/2570') =>
       desk.inForce(
-        {kind: 'move-in', number: '78', effectiveOn: '1/10/2570'},
+        {kind: 'move-in', number: '78', effectiveOn},
         {officialId: id, toUnitId: treasury, toPositionNumber: '55'},
       ),
     async grant(role: Role) {
@@ -97,6 +97,25 @@ test('a role granted in advance to an incoming official is revoked on its start 
   await o.moveIn()
   t.deepEqual(await o.powers(), ['governor'])
 })
+
+for (const entered of ['before', 'after'])
+  test(`a role and mandate that start before the arrival begin with it, if the order is entered ${entered} their first day`, async (t) => {
+    const o = await office(t, elsewhere)
+    await o.grant('governor')
+    await o.mandate(october)
+    if (entered === 'before') await o.moveIn('11/10/2570')
+    await o.night(october)
+    if (entered === 'after') await o.moveIn('11/10/2570')
+    await o.night('2027-10-10')
+    t.deepEqual(await o.powers(), [])
+    for (const day of ['2027-10-11', '2027-10-12']) {
+      await o.night(day)
+      t.deepEqual(await o.powers(), ['governor', 'acting-for'])
+    }
+    const grants = o.deps.db.selectFrom('roleGrant').select('fromDay').where('role', '=', 'governor')
+    const starts = await grants.unionAll(o.deps.db.selectFrom('mandate').select('fromDay')).execute()
+    t.deepEqual(starts, [{fromDay: '2027-10-11'}, {fromDay: '2027-10-11'}])
+  })
 
 const extensions: Record<string, Fields | null> = {
   'a corrected birth date': {birthDate: '5/3/2511'},
