@@ -6,7 +6,7 @@ declare module '#core' {
     unit: UnitTable
     unitState: UnitStateTable
     official: OfficialTable
-    officialPosting: OfficialHistoryRow & PostingColumns
+    officialPosting: OfficialHistoryRow & PostingColumns & FormerCategoryColumn
     officialSalary: OfficialHistoryRow & {salary: number | null}
     officialStatus: OfficialHistoryRow & {status: string; isElsewhere?: number | null}
     officialEntry: PersonnelFileEntryTable
@@ -151,6 +151,9 @@ export type OfficialHistoryRow = {
    */
   lineId?: string | null
 }
+
+/** The staff category during a posting. It is set only if the official has since changed to another category. */
+export type FormerCategoryColumn = {formerPersonnelType?: string | null}
 
 /**
  * An official's position and place of work. `positionId` links to the position register, if the position is registered.

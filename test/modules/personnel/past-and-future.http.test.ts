@@ -8,6 +8,7 @@ import {
   loadOfficialPositionsOnDate,
   loadPositionHoldersOnDate,
 } from '#modules/personnel'
+import {withdrawDatedRow} from '#modules/personnel/official/dated-withdrawal.actions.ts'
 import {officialsSheet} from '#modules/personnel/official/list/list.export.ts'
 import {addPositions} from '#modules/personnel/position/position.actions.ts'
 import {buildNewPositionRow} from '#modules/personnel/position/position.ts'
@@ -174,4 +175,29 @@ test('an agency’s workbooks of a past date name those who have moved out since
   const {read} = await importOfficials(deps, await consoleCaller(deps), bytes)
   t.is(read, 1, 'the note is not read as a row')
   t.like(await exportList(rosterSheet, {asOf, countBy: 'kind'}), {hasNote: true})
+})
+
+test('a past staff list shows the staff category of its date, until the change is withdrawn', async (t) => {
+  const {deps, id, hr, read} = await setUp(t)
+  const save = async (fields: Record<string, string>) =>
+    t.is((await postOfficialCorrection(hr, id, fields)).status, 303)
+  const categories = () =>
+    Array.fromAsync(['2026-11-30', '2026-12-01'], async (day) => {
+      const {items} = await read(`/personnel/officials?asOf=${day}`)
+      const listed = items.find((item: {id: string}) => item.id === id).personnelType
+      t.like(await loadOfficialPositionsOnDate(deps.db, [id], day), [{personnelType: listed}])
+      t.regex(
+        (await hr.getJson(`/personnel/officials?asOf=${day}&kind=${encodeURIComponent(listed)}`)).text,
+        RegExp(id),
+      )
+      return listed
+    })
+  await save({personnelType: 'ลูกจ้างประจำ', postingManner: 'change', postingSince: '1/12/2569'})
+  t.deepEqual(await categories(), ['ข้าราชการ', 'ลูกจ้างประจำ'])
+  await save({personnelType: 'พนักงานราชการ'})
+  t.deepEqual(await categories(), ['ข้าราชการ', 'พนักงานราชการ'])
+  const postings = deps.db.selectFrom('officialPosting').select('id').where('validFrom', '=', '2026-12-01')
+  const {id: rowId} = await postings.executeTakeFirstOrThrow()
+  await transact(deps, await consoleCaller(deps), (tx) => withdrawDatedRow(tx, id, rowId, 'ผิดคน'))
+  t.deepEqual(await categories(), ['ข้าราชการ', 'ข้าราชการ'])
 })

@@ -8,7 +8,13 @@ import {validatePositionAvailable} from '../position/post-to-fill.ts'
 import {buildCurrentOfficialRow} from './forthcoming/index.ts'
 import {assertCanCorrectOfficial, buildOfficialEvent, validateOfficialUnit} from './official.actions.ts'
 import {diffOfficialFields, listWithdrawableDatedRows, officialHistoryKinds} from './official-correction.ts'
-import {loadOfficialDatedRows, lockVisibleOfficial, supersedeDatedRows, updateOfficial} from './official-file.store.ts'
+import {
+  clearFormerCategory,
+  loadOfficialDatedRows,
+  lockVisibleOfficial,
+  supersedeDatedRows,
+  updateOfficial,
+} from './official-file.store.ts'
 import {leftServiceStatus} from './official-status.ts'
 
 /**
@@ -25,7 +31,11 @@ export async function withdrawDatedRow(tx: Tx, officialId: string, rowId: string
   if (!mistaken) throw conflict('official.form.changedMeanwhile')
   if (await isWrittenByOrder(tx.db, mistaken)) throw conflict('official.dated.byOrder')
   await supersedeDatedRows(tx.db, kind, [rowId], tx.now)
-  const next = buildCurrentOfficialRow(row, await loadOfficialDatedRows(tx.db, officialId), tx)
+  const remaining = await loadOfficialDatedRows(tx.db, officialId)
+  const posting = remaining.posting.find(({supersededAt, pending}) => supersededAt === null && pending === 0)
+  const personnelType = (posting?.formerPersonnelType ?? row.personnelType) as typeof row.personnelType
+  const next = buildCurrentOfficialRow({...row, personnelType}, remaining, tx)
+  if (personnelType !== row.personnelType) await clearFormerCategory(tx.db, next)
   const problems = await validateOfficialUnit(tx, next.unitId, row.unitId)
   if (next.status !== leftServiceStatus && (next.positionId !== row.positionId || row.status === leftServiceStatus))
     problems.push(...(await validatePositionAvailable(tx, {named: next, officialId, since: mistaken.validFrom})))

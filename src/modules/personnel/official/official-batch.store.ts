@@ -16,7 +16,7 @@ import {createPositionResolver} from '../position/position-link.store.ts'
 import {needsPositionLookup} from '../position/position-link.ts'
 import type {OfficialHistoryRow, PostingColumns} from '../tables.ts'
 import {loadDatedRowsInForce} from './moment/moment.store.ts'
-import {supersedeDatedRows} from './official-file.store.ts'
+import {saveFormerCategory, supersedeDatedRows} from './official-file.store.ts'
 import {
   nationalIdIndex,
   type OfficialRow,
@@ -221,6 +221,7 @@ async function changePostings(
       ({validFrom}, at) => (!moves && at === 0) || (validFrom !== null && from !== null && validFrom >= from),
     )
     superseded.push(...pluckIds(replaced))
+    if (moves && from && values.personnelType !== row.personnelType) await saveFormerCategory(db, row, from)
     added.push({...newDatedRow(row.id, from, times), ...toPostingColumns(values, postOf(change))})
   }
   await supersedeDatedRows(db, 'posting', superseded, times.now)

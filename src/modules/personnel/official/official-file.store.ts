@@ -3,7 +3,7 @@
 import {type Ability, cachedQuery, can, inBatches, lockRow, type Reader, rawQuery, type Writer} from '#core'
 import {newId} from '#lib'
 import {type Day, endOfTime} from '#thai'
-import type {OfficialHistoryRow, PostingColumns} from '../tables.ts'
+import type {FormerCategoryColumn, OfficialHistoryRow, PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
 import type {StoredStatus} from './official-status.ts'
 import {queueOfficialIndexUpdates} from './search/index.ts'
@@ -30,14 +30,15 @@ export const officialHistoryTables = {
 } as const
 export type OfficialHistoryKind = keyof typeof officialHistoryTables
 
-export type PostingRow = OfficialHistoryRow & PostingColumns
+export type PostingRow = OfficialHistoryRow & PostingColumns & FormerCategoryColumn
 type SalaryRow = OfficialHistoryRow & {salary: number | null}
 export type StatusRow = OfficialHistoryRow & StoredStatus
 export type OfficialHistoryRows = {posting: PostingRow[]; salary: SalaryRow[]; status: StatusRow[]}
 
 const datedColumnsSql = 'id, valid_from as validFrom, pending, recorded_at as recordedAt, superseded_at as supersededAt'
 const postingColumnsSql = `position_id as positionId, position_number as positionNumber, position_title as positionTitle,
-  position_type as positionType, position_level as positionLevel, position_since as positionSince, unit_id as unitId`
+  position_type as positionType, position_level as positionLevel, position_since as positionSince, unit_id as unitId,
+  former_personnel_type as formerPersonnelType`
 const nulls = (count: number) => Array(count).fill('null').join(', ')
 const startedBySql = `official_id = ? and coalesce(valid_from, '') <= ?`
 
@@ -47,11 +48,11 @@ const startedBySql = `official_id = ? and coalesce(valid_from, '') <= ?`
  */
 const fileRowsSql = `select 'posting' as kind, ${datedColumnsSql}, ${postingColumnsSql}, null as salary, null as status, line_id as lineId,
     null as isElsewhere from official_posting where ${startedBySql}
-  union all select 'salary', ${datedColumnsSql}, ${nulls(7)}, salary, null, line_id, null from official_salary where ${startedBySql}
-  union all select 'status', ${datedColumnsSql}, ${nulls(7)}, null, status, null, is_elsewhere from official_status where ${startedBySql}
-  union all select 'order', ${nulls(16)} from (select id from personnel_order_line where official_id = ? limit 1) as one
-  union all select 'certificate', ${nulls(16)} from (select id from certificate where official_id = ? limit 1) as one
-  union all select 'former', ${nulls(16)} from (select id from former_file where official_id = ? limit 1) as one
+  union all select 'salary', ${datedColumnsSql}, ${nulls(8)}, salary, null, line_id, null from official_salary where ${startedBySql}
+  union all select 'status', ${datedColumnsSql}, ${nulls(8)}, null, status, null, is_elsewhere from official_status where ${startedBySql}
+  union all select 'order', ${nulls(17)} from (select id from personnel_order_line where official_id = ? limit 1) as one
+  union all select 'certificate', ${nulls(17)} from (select id from certificate where official_id = ? limit 1) as one
+  union all select 'former', ${nulls(17)} from (select id from former_file where official_id = ? limit 1) as one
   order by validFrom desc, id desc`
 
 type FileRow =
@@ -96,7 +97,8 @@ export async function loadPersonnelFileRows(db: Reader, officialId: string, unti
     else {
       const {positionId, positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId} = row
       const posted = {positionId, positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId}
-      rows.posting.push({...common, ...posted})
+      const {formerPersonnelType} = row
+      rows.posting.push({...common, ...posted, ...(formerPersonnelType && {formerPersonnelType})})
     }
   }
   return {rows, papers}
@@ -181,3 +183,22 @@ export async function activatePendingHistoryRows(db: Writer, kind: OfficialHisto
   if (ids.length === 0) return
   await db.updateTable(officialHistoryTables[kind]).set({pending: 0}).where('id', 'in', ids).execute()
 }
+
+/** Records that an official's postings before `since` were in the staff category that the official then left. */
+export const saveFormerCategory = (db: Writer, {id, personnelType}: OfficialRow, since: Day) =>
+  db
+    .updateTable('officialPosting')
+    .set({formerPersonnelType: personnelType})
+    .where('officialId', '=', id)
+    .where('formerPersonnelType', 'is', null)
+    .where((where) => where('validFrom', 'is', null).or('validFrom', '<', since))
+    .execute()
+
+/** Makes a former staff category the current one again, so that a later correction applies to its postings too. */
+export const clearFormerCategory = (db: Writer, {id, personnelType}: OfficialRow) =>
+  db
+    .updateTable('officialPosting')
+    .set({formerPersonnelType: null})
+    .where('officialId', '=', id)
+    .where('formerPersonnelType', '=', personnelType)
+    .execute()

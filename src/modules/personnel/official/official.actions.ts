@@ -27,6 +27,7 @@ import {
   insertDatedRow,
   loadOfficialDatedRows,
   lockVisibleOfficial,
+  saveFormerCategory,
   updateOfficial,
 } from './official-file.store.ts'
 import {
@@ -184,6 +185,7 @@ async function saveCorrection(tx: Tx, row: OfficialRow, change: OfficialCorrecti
     }[kind]
     await insertDatedRow(tx.db, kind, {...dated, ...payload} as never, step.supersedes)
   }
+  if (change.categorySince) await saveFormerCategory(tx.db, row, change.categorySince)
   const isPosted = steps.some(({kind, step}) => kind === 'posting' && step.pending === 0)
   const changed = {...change.row, positionId: isPosted ? positionId : row.positionId, changedAt: tx.now}
   if (!(await rejectDuplicateId(updateOfficial(tx.db, row, changed)))) throw conflict('official.form.changedMeanwhile')

@@ -41,6 +41,8 @@ export type OfficialCorrectionPlan = {
    * applies from that row's start date.
    */
   steps: {kind: OfficialHistoryKind; step: PlannedOfficialHistoryRow; values: OfficialValues}[]
+  /** The date of a change of staff category. It is null if the category is unchanged or only corrected. */
+  categorySince: Day | null
   before: Record<string, unknown>
   after: Record<string, unknown>
 }
@@ -65,11 +67,13 @@ export function planOfficialCorrection(
   const steps: OfficialCorrectionPlan['steps'] = []
   const linked = syncPositionDates({...sent, values: withPostAsStored(sent)})
   const {row, rows, today, asked: params, values: newValues} = linked
+  const changesCategory =
+    params.posting.manner === 'change' && !unread.has('personnelType') && newValues.personnelType !== row.personnelType
   for (const kind of officialHistoryKinds) {
     const holding = rows[kind].filter(({supersededAt}) => supersededAt === null)
-    const isChanged = fieldsByOfficialHistoryKind[kind].some(
-      (field) => newValues[field] !== readOfficialField(row, field),
-    )
+    const isChanged =
+      (kind === 'posting' && changesCategory) ||
+      fieldsByOfficialHistoryKind[kind].some((field) => newValues[field] !== readOfficialField(row, field))
     const enteredOn = unread.has('enteredOn') ? row.enteredOn : newValues.enteredOn
     if (fieldsByOfficialHistoryKind[kind].some((field) => unread.has(field))) continue
     const plan = planOfficialHistoryRow({kind, rows: holding, asked: params[kind], isChanged, today, enteredOn})
@@ -80,7 +84,8 @@ export function planOfficialCorrection(
   if (later.includes('posting') && newValues.personnelType !== row.personnelType)
     problems.push({field: 'postingSince', message: {key: 'official.file.typeNow'}})
   if (problems.length > 0 || unread.size > 0) return {problems}
-  return {row: buildCurrentRow(row, newValues, later), steps, ...loggedChanges(linked, steps)}
+  const categorySince = changesCategory ? params.posting.since : null
+  return {row: buildCurrentRow(row, newValues, later), steps, categorySince, ...loggedChanges(linked, steps)}
 }
 
 /**

@@ -75,6 +75,7 @@ export function buildOfficialRecordAsOf(
   return {
     ...row,
     ...(posted as Pick<OfficialRow, keyof PostingColumns>),
+    personnelType: (then.posting[0]?.formerPersonnelType ?? row.personnelType) as OfficialRow['personnelType'],
     title,
     firstName,
     surname,

@@ -48,6 +48,8 @@ export async function applyPostingsOnDate<Row extends OfficialWithPosting>(
     const postingValues = postingColumns
       .filter((name) => name in row && name in posting)
       .map((name) => [name, posting[name]])
+    if ('personnelType' in row && posting.formerPersonnelType)
+      postingValues.push(['personnelType', posting.formerPersonnelType])
     const {status, isElsewhere} = {...row, ...statuses.get(row.id)}
     return {...row, ...Object.fromEntries(postingValues), status, ...('isElsewhere' in row && {isElsewhere})}
   })

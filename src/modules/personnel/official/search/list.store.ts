@@ -265,6 +265,7 @@ export type PastOfficialListQuery = OfficialListQuery & {within: readonly string
 
 const pastColumns = {
   ...officialListColumns,
+  personnelType: 'coalesce(posting.former_personnel_type, official.personnel_type)',
   positionNumber: 'posting.position_number',
   positionTitle: 'posting.position_title',
   positionType: 'posting.position_type',
