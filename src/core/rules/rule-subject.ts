@@ -43,8 +43,9 @@ export interface RuleSubject {
   /**
    * Loads the facts of a batch of records: those with the given IDs, or the next `limit` in ID order (fewer only at the
    * end). The facts are as of today or, as far as the records allow, as of the date `on`.
+   * `isFuture` is set if `on` is after the real today, so that issued orders can count before they are applied.
    */
-  facts(deps: Deps, which: RecordBatchSelector, on?: Day | null): Promise<RuleRecord[]>
+  facts(deps: Deps, which: RecordBatchSelector, on?: Day | null, isFuture?: boolean): Promise<RuleRecord[]>
   /**
    * Finds the form in which a user can fix a failed or undecided compliance check. `fact` names the first value that is
    * missing or violates the rule.

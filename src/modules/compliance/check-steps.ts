@@ -148,7 +148,8 @@ export async function loadFactsForCheck(
   ruleSubject: RuleSubject,
   which: Parameters<RuleSubject['facts']>[1],
 ) {
-  const records = await ruleSubject.facts({...deps, db, clock: {...deps.clock, today: () => asOf}}, which, on)
+  const isFuture = on !== null && on > deps.clock.today()
+  const records = await ruleSubject.facts({...deps, db, clock: {...deps.clock, today: () => asOf}}, which, on, isFuture)
   await setImmediate()
   return addBeforeRecordsAnswers(db, ruleSubject, records)
 }

@@ -2,10 +2,14 @@ import {type Deps, type Reader, type RecordBatchSelector, readBatch, readInBatch
 import {type FactChangeDate, type RuleRecord, type RuleSubject, readFilteredBatch} from '#core/rules'
 import {pluckIds} from '#lib'
 import {addDays, type Day, fullName} from '#thai'
-import {loadServiceTimelines} from './departure/departure.store.ts'
+import {
+  listOfficialsInServiceOrders,
+  loadServiceTimelines,
+  selectPendingOrderLines,
+} from './departure/departure.store.ts'
 import {applyPostingsOnDate, loadDatedRowsInForce} from './official/moment/moment.store.ts'
 import {tryDecryptNationalId} from './official/official-row.ts'
-import {leftServiceStatus} from './official/official-status.ts'
+import {isDepartedStatus, leftServiceStatus} from './official/official-status.ts'
 import {findFormToFixOfficialBreach} from './official/rule-subject/rule-subject.forms.ts'
 import {loadProbationAndAbsenceHistory} from './official/rule-subject/rule-subject.past.store.ts'
 import {
@@ -13,7 +17,7 @@ import {
   type ProbationAndAbsenceOnDate,
   reconstructProbationAndAbsence,
 } from './official/rule-subject/rule-subject.ts'
-import {listOfficialsInProbationOrders, readProbations} from './probation/history.store.ts'
+import {readProbations} from './probation/history.store.ts'
 import {findProbationStepEndDate, listRequiredProbationSteps} from './probation/occurrences.ts'
 import {owesOfficialDeadline, wordProbationDeadline} from './probation/probation.tasks.ts'
 import {loadPersonnelRuleParameters, probationRuleId} from './probation/probation.ts'
@@ -107,23 +111,58 @@ async function loadRowsAsOf(db: Reader, rows: RowOfToday[], day: Day): Promise<R
 }
 
 /**
+ * Applies the departures, returns and moves of issued orders that take effect by a future date.
+ * @returns the rows, and the start date of each affected official's status on that date
+ */
+async function applyPendingOrders(db: Reader, rows: Row[], day: Day) {
+  const lines = await readInBatches(pluckIds(rows), (ids) =>
+    selectPendingOrderLines(db).where('officialId', 'in', ids).where('effectiveOn', '<=', day),
+  )
+  const timelineOf = await loadServiceTimelines(
+    db,
+    lines.map(({officialId}) => officialId),
+    'ordered',
+  )
+  const hasBegun = (change: {day: Day | null}) => (change.day ?? '') <= day
+  const statusSince = new Map<string, Day | null>()
+  const changed = rows.map((row) => {
+    const {statuses, postings} = timelineOf(row.id)
+    const current = statuses.findLast(hasBegun)
+    if (!current?.status) return row
+    statusSince.set(row.id, current.day)
+    const status = isDepartedStatus(current.status) ? leftServiceStatus : current.status
+    return {...row, status, unitId: postings.findLast(hasBegun)?.unitId ?? row.unitId}
+  })
+  return {rows: changed, statusSince}
+}
+
+/**
  * Builds the records that compliance rules check. An official who has left the service is included only if there was a
  * breach concerning probation or absence.
  */
-async function buildRuleRecords(deps: Deps, stored: RowOfToday[], on: Day | null): Promise<RuleRecord[]> {
+async function buildRuleRecords(
+  deps: Deps,
+  stored: RowOfToday[],
+  on: Day | null,
+  isFuture: boolean,
+): Promise<RuleRecord[]> {
   const {db, keys, clock} = deps
   const day = on ?? clock.today()
-  const rows: Row[] = on === null ? stored : await loadRowsAsOf(db, stored, on)
+  const futureDay = isFuture ? day : null
+  const recorded: Row[] = on === null ? stored : await loadRowsAsOf(db, stored, on)
+  const ordered = futureDay ? await applyPendingOrders(db, recorded, futureDay) : null
+  const rows = ordered?.rows ?? recorded
   const probationers = stored.filter((row) => row.onProbationSince !== null || Number(row.hasHistory) === 1)
-  const probations = await readProbations(db, probationers)
+  const probations = await readProbations(db, probationers, futureDay)
   const law = probationers.length > 0 ? await loadPersonnelRuleParameters(deps, probationRuleId) : null
   const leavers = rows.filter((row) => row.status === leftServiceStatus && (probations.has(row.id) || row.absentSince))
   const exits = await loadDatedRowsInForce(db, 'officialStatus', pluckIds(leavers), day)
   const absenceLaw = leavers.length > 0 ? await loadPersonnelRuleParameters(deps, absenceRule) : null
   const withDatedEvents = rows.filter((row) => probations.has(row.id) || row.absentSince)
-  const timelineOf = await loadServiceTimelines(db, pluckIds(withDatedEvents), 'recorded')
+  const timelineOf = await loadServiceTimelines(db, pluckIds(withDatedEvents), futureDay ? 'ordered' : 'recorded')
   return rows.flatMap((row): RuleRecord[] => {
-    const leftOn = (exits.get(row.id)?.validFrom ?? null) as Day | null
+    const exit = exits.get(row.id)
+    const leftOn = exit ? (ordered?.statusSince.get(row.id) ?? (exit.validFrom as Day | null)) : null
     if (row.status === leftServiceStatus && leftOn === null) return []
     // Work that is still to be done follows the official. Finished work stays with the unit of its date.
     const unitOn = (date: Day) => {
@@ -198,6 +237,14 @@ function listFactChangeDates(db: Reader, after: Day, ids: string[] | null) {
   return of('officialPosting', 'validFrom')
     .unionAll(of('officialStatus', 'validFrom'))
     .unionAll(of('officialCircumstancePast', 'untilDay'))
+    .unionAll(
+      selectPendingOrderLines(db)
+        .clearSelect()
+        .select(['officialId as id', 'effectiveOn as day'])
+        .where('effectiveOn', '>', after)
+        .$if(ids !== null, (query) => query.where('officialId', 'in', ids ?? []))
+        .$castTo<FactChangeDate>(),
+    )
     .execute()
 }
 
@@ -205,14 +252,21 @@ function listFactChangeDates(db: Reader, after: Day, ids: string[] | null) {
 export const officialRuleSubject: RuleSubject = {
   subject: officialSubjectDefinition,
   record: 'Official',
-  facts: (deps, which, on = null) =>
+  facts: (deps, which, on = null, isFuture = false) =>
     readFilteredBatch(
       which,
       (batch) => loadRows(deps.db, batch, on === null ? selectOfficialsToCheckToday : selectAllOfficials),
-      (rows) => buildRuleRecords(deps, rows, on),
+      (rows) => buildRuleRecords(deps, rows, on, isFuture),
     ),
   turningDays: listFactChangeDates,
-  touchedBy: {hears: ['Order'], ids: listOfficialsInProbationOrders},
+  touchedBy: {
+    hears: ['Order'],
+    ids: (db, events) =>
+      listOfficialsInServiceOrders(
+        db,
+        events.map(({subjectId}) => subjectId),
+      ),
+  },
   mend: findFormToFixOfficialBreach,
   deadlineTask: wordProbationDeadline,
   owesDeadline: owesOfficialDeadline,

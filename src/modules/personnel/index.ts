@@ -69,6 +69,7 @@ export {
   findDepartedOfficialIds,
   findExpectedLeaverIds,
   type LastServiceDayLookup,
+  listOfficialsInServiceOrders,
   loadLastServiceDayLookup,
   loadServiceTimeline,
   loadServiceTimelines,
@@ -102,6 +103,7 @@ export {findLeaveById, leaveEventSubjects, listActiveLeave, listOfficialsWithLea
 export {isMedicalLeaveKind, leaveTotalsPath, officialLeaveTotalPath} from './leave/leave.ts'
 export {removeScheduledLeave, saveScheduledLeave} from './leave/scheduled-leave.actions.ts'
 export type {LeaveTable} from './leave/tables.ts'
+export {loadPaidShareLookup} from './leave/unpaid.store.ts'
 export {describeDifference} from './liaison/difference.page.ts'
 export {agencyColumn} from './list-columns.ts'
 export {listOfficeHoldersFromRegister} from './office-holders.store.ts'

@@ -1,8 +1,12 @@
 // Tests the payment lists sent to the office that pays salaries. The amounts on all the lists must add up to exactly
 // what each official is owed. The arrears cover eight months, April to November.
 import test, {type ExecutionContext} from 'ava'
+import {countLeaveDays} from '#modules/personnel/leave/days.ts'
+import {holidayCalendar} from '#services/settings'
+import {addDays} from '#thai'
 import {insertTestLeave} from '../../support/modules/personnel/leave.ts'
 import {setUpSalaryAmendmentOffice} from '../../support/modules/salary/late-papers.ts'
+import {submitWithOverrides} from '../../support/modules/salary/salary.ts'
 
 async function april(t: ExecutionContext, name = 'เอก') {
   const office = await setUpSalaryAmendmentOffice(t)
@@ -118,4 +122,40 @@ test('the unpaid days of approved leave earn no arrears', async (t) => {
   t.like(await listed(), {ตกเบิกตามคำสั่งเลื่อน: 8 * 490})
   await insertTestLeave(deps, id, ['ordination', '2027-05-01', '2027-07-31'], {unpaidFrom: '2027-06-16'})
   t.like(await listed(), {ตกเบิกตามคำสั่งเลื่อน: 6.5 * 490})
+})
+
+test('leave beyond the yearly limit earns no arrears unless pay was granted, nor does unpaid leave with a spouse', async (t) => {
+  const {deps, hr, people, listed} = await april(t)
+  const {id} = people.เอก
+  const arrears = async () => (await listed()).ตกเบิกตามคำสั่งเลื่อน
+  async function statePay(leaveId: string, isFullyPaid: string) {
+    const path = `/personnel/leave/${leaveId}/correction`
+    const answer = await submitWithOverrides(hr, path, {isFullyPaid, why: 'ตามหนังสือ'})
+    t.is(answer.status, 303, answer.text)
+  }
+  // These four months have more than the 60 paid working days, and lie before the round.
+  await insertTestLeave(deps, id, ['sick', '2026-11-02', '2027-02-26'])
+  await insertTestLeave(deps, id, ['personal', '2027-05-17', '2027-05-21'])
+  await insertTestLeave(deps, id, ['sick', '2027-10-04', '2027-10-08'])
+  const spouse = await insertTestLeave(deps, id, ['spouse', '2027-08-01', '2027-08-31'])
+  t.is(await arrears(), 8 * 490)
+  const sick = await insertTestLeave(deps, id, ['sick', '2027-06-01', '2027-06-15'])
+  t.is(await arrears(), 7.5 * 490)
+  await statePay(spouse, 'no')
+  t.is(await arrears(), 6.5 * 490)
+  await statePay(sick, 'yes')
+  t.is(await arrears(), 7 * 490)
+})
+
+test('a leave that passes the yearly limit is paid up to its last paid working day', async (t) => {
+  const {deps, people, listed} = await april(t)
+  const {id} = people.เอก
+  const calendar = await holidayCalendar(deps.db)
+  const lastPaidDay = '2027-09-15'
+  let from = lastPaidDay
+  const days = () =>
+    countLeaveDays({kind: 'personal', fromDay: from, toDay: lastPaidDay, startsAtNoon: 0, endsAtNoon: 0}, calendar)
+  while (days() < 45) from = addDays(from, -1)
+  await insertTestLeave(deps, id, ['personal', from, '2027-10-08'])
+  t.like(await listed(), {ตกเบิกตามคำสั่งเลื่อน: 7.5 * 490})
 })

@@ -1,7 +1,9 @@
 // Loads the data about committees that the compliance rules check, for many committees at once.
+
 import {can} from '#core'
 import {type RuleRecord, type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {pluckIds, readJson} from '#lib'
+import {listOfficialsInServiceOrders} from '#modules/personnel'
 import {addDays, type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {type ChairRole, chairRoles, findChairRole} from './chair-role.ts'
@@ -194,7 +196,7 @@ export const committeeRuleSubject: RuleSubject = {
   record: 'Committee',
   changesBack: true,
   keeper: 'committee-secretary',
-  async facts(deps, which, on = null) {
+  async facts(deps, which, on = null, isFuture = false) {
     const {db, clock} = deps
     const day = on ?? clock.today()
     const all = await allCommittees(db)
@@ -206,7 +208,7 @@ export const committeeRuleSubject: RuleSubject = {
       'ids' in which
         ? judged.filter(({id}) => which.ids.includes(id))
         : judged.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
-    const seats = await listCommitteeSeats(db, pluckIds(rows))
+    const seats = await listCommitteeSeats(db, pluckIds(rows), isFuture ? 'ordered' : 'recorded')
     const byCommittee = Map.groupBy(seats, ({committeeId}) => committeeId)
     const experts = seats.flatMap(({capacity, officialId}) => (capacity === 'expert' && officialId ? officialId : []))
     const civilServants = await filterCivilServantIds(db, experts)
@@ -235,12 +237,12 @@ export const committeeRuleSubject: RuleSubject = {
   },
   // A change to a member triggers a new check, because a seat ends when its holder leaves.
   touchedBy: {
-    hears: ['Official'],
-    ids: (db, events) =>
-      listCommitteeIdsOfOfficials(
-        db,
-        events.map(({subjectId}) => subjectId),
-      ),
+    hears: ['Official', 'Order'],
+    async ids(db, events) {
+      const idsOf = (kind: string) => events.filter(({subject}) => subject === kind).map(({subjectId}) => subjectId)
+      const ordered = await listOfficialsInServiceOrders(db, idsOf('Order'))
+      return listCommitteeIdsOfOfficials(db, [...idsOf('Official'), ...ordered])
+    },
   },
   deadlineTask: wordSeatDeadline,
   mend: findFormToFixCommitteeBreach,

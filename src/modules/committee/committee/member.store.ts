@@ -70,21 +70,28 @@ function endSeatAtDeparture(seat: SeatRow, day: Day | null): SeatRow {
   return {...seat, endedOn: day > seat.fromDay ? day : seat.fromDay, hasDeparted: true}
 }
 
-/** All seats of these committees, past ones included. Rules, pages, invitations and the quorum all read this list. */
-export const listCommitteeSeats = cached(async (db, committeeIds: readonly string[]): Promise<SeatRow[]> => {
-  const found: SeatRow[] = []
-  await inBatches([...new Set(committeeIds)], async (ids) => found.push(...(await seatRows(db, {ids}))))
-  const timelineOf = await loadServiceTimelines(
-    db,
-    found.map(({officialId}) => officialId),
-    'recorded',
-  )
-  const seats = found
-    .filter((seat) => !isWithdrawn(seat))
-    .map((seat) => endSeatAtDeparture(seat, findDepartureDate(timelineOf(seat.officialId), {since: seat.fromDay})))
-    .sort(compareSeats)
-  return [...Map.groupBy(seats, ({committeeId}) => committeeId).values()].flatMap(endSucceededSeats).sort(compareSeats)
-})
+/**
+ * All seats of these committees, past ones included. Rules, pages, invitations and the quorum all read this list. The
+ * forecast passes `ordered`, so that a departure by an order that is not yet applied ends a seat too.
+ */
+export const listCommitteeSeats = cached(
+  async (db, committeeIds: readonly string[], certainty: 'recorded' | 'ordered' = 'recorded'): Promise<SeatRow[]> => {
+    const found: SeatRow[] = []
+    await inBatches([...new Set(committeeIds)], async (ids) => found.push(...(await seatRows(db, {ids}))))
+    const timelineOf = await loadServiceTimelines(
+      db,
+      found.map(({officialId}) => officialId),
+      certainty,
+    )
+    const seats = found
+      .filter((seat) => !isWithdrawn(seat))
+      .map((seat) => endSeatAtDeparture(seat, findDepartureDate(timelineOf(seat.officialId), {since: seat.fromDay})))
+      .sort(compareSeats)
+    return [...Map.groupBy(seats, ({committeeId}) => committeeId).values()]
+      .flatMap(endSucceededSeats)
+      .sort(compareSeats)
+  },
+)
 
 /**
  * All seats of these committees with their holders on a day, in the order of seats. The number of queries does not grow

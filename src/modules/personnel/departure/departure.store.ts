@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {cachedQuery, inBatches, type Reader} from '#core'
+import {cachedQuery, inBatches, type Reader, readInBatches} from '#core'
 import {invalidField} from '#lib'
 import {addDays, bangkokDay, type Day} from '#thai'
 import {leftServiceStatus} from '../official/official-status.ts'
@@ -43,6 +43,19 @@ export const selectPendingOrderLines = (db: Reader) =>
       ),
     )
 
+/** Lists the officials in these orders, except in salary orders, which can name thousands and change no service. */
+export async function listOfficialsInServiceOrders(db: Reader, orderIds: Iterable<string>): Promise<string[]> {
+  const lines = await readInBatches(new Set(orderIds), (ids) =>
+    db
+      .selectFrom('personnelOrderLine as line')
+      .innerJoin('personnelOrder as head', 'head.id', 'line.orderId')
+      .select('officialId')
+      .where('head.id', 'in', ids)
+      .where('head.kind', 'not in', ['salary', 'special-pay']),
+  )
+  return lines.map(({officialId}) => officialId)
+}
+
 /**
  * Returns the IDs of the officials who have left, or who may have a departure within `noticeDays` of today or later.
  */
@@ -82,9 +95,10 @@ type Row = Omit<TimelinePosting, 'recordedOn'> & {
 
 /**
  * Selects which changes an official's service timeline includes. `begun` includes only changes already in effect.
- * `recorded` adds future changes in the personnel file. `expected` also adds pending orders and retirement by age.
+ * `recorded` adds future changes in the personnel file. `ordered` also adds pending orders, and `expected` retirement
+ * by age as well.
  */
-const certainties = {begun: 0, recorded: 1, expected: 2}
+const certainties = {begun: 0, recorded: 1, ordered: 2, expected: 3}
 
 const queryTimelineChanges = cachedQuery((db: Reader, {ids}: {ids: string[]}) => {
   const among = sql.join(ids)
@@ -95,7 +109,7 @@ const queryTimelineChanges = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
       from official_status where official_id in (${among}) and superseded_at is null
     union all select 'order', id, official_id, effective_on, recorded_at, 2, to_unit_id, action, until_on
       from ${selectPendingOrderLines(db).where('officialId', 'in', ids)} as coming
-    union all select 'age', id, id, retires_on, created_at, 2, null, null, null
+    union all select 'age', id, id, retires_on, created_at, 3, null, null, null
       from official where id in (${among}) and entered_on < retires_on)`
   return db
     .selectFrom(changes.as('changes'))

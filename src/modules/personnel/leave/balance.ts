@@ -54,7 +54,7 @@ export const toLeaveLimitKind = (kind: LeaveKind): LeaveKind => (kind === 'long-
 
 export const isSickOrPersonalLeave = (kind: LeaveKind) => kind === 'sick' || kind === 'personal'
 
-const isEmployee = ({personnelType}: OfficialLeaveProfile) => personnelType === 'พนักงานราชการ'
+const isEmployee = ({personnelType}: {personnelType: string}) => personnelType === 'พนักงานราชการ'
 
 export function sumDaysOfLeaveRequests(
   {leaves}: OfficialLeaveProfile,
@@ -160,10 +160,20 @@ export function calculateLeaveBalance(
     const {fresh, carried, min} = calculateVacationEntitlement(person, year, law)
     return balance(fresh + min, carried !== null)
   }
+  return balance(getPaidLeaveDays(person, kind, year, law))
+}
+
+/** Returns the working days of sick or personal leave for which an official is paid in a fiscal year. */
+export function getPaidLeaveDays(
+  person: Pick<OfficialLeaveProfile, 'personnelType' | 'enteredOn'>,
+  kind: 'sick' | 'personal',
+  year: number,
+  law: LeaveLaw,
+): number {
   const {from} = getFiscalYearDateRange(year)
-  if (isEmployee(person)) return balance(law.number('employeePaid', `${kind}Days`, from))
+  if (isEmployee(person)) return law.number('employeePaid', `${kind}Days`, from)
   const isYearOfEntry = kind === 'personal' && fiscalYearOf(person.enteredOn) === year
-  return balance(law.number(kind, isYearOfEntry ? 'entryYearDays' : `${kind}Days`, from))
+  return law.number(kind, isYearOfEntry ? 'entryYearDays' : `${kind}Days`, from)
 }
 
 /**

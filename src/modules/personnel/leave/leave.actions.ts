@@ -17,10 +17,12 @@ import {countLeaveDays, firstHalfDayIndex, halfDayIndexToDate, type Leave, lastH
 import {loadLeaveLaw} from './law.ts'
 import {
   type LeaveInput,
+  type LeavePayInput,
   type leaveCancellationFields,
   type leaveDecisionFields,
   type leaveSignatureFields,
   toLeaveColumns,
+  toLeavePayColumns,
 } from './leave.fields.ts'
 import {findVisibleLeave, leaves, removeLeave} from './leave.store.ts'
 import {loadOfficialLeaveProfiles, lockOfficialForLeave} from './person.store.ts'
@@ -59,7 +61,7 @@ async function buildValidatedRequest(
   tx: Tx,
   deps: LeaveDeps,
   person: OfficialLeaveProfile,
-  input: LeaveInput,
+  input: LeaveInput & LeavePayInput,
   {askedOn, state}: Pick<LeaveTable, 'askedOn' | 'state'>,
 ) {
   const request = {...toLeaveColumns(input), askedOn}
@@ -77,7 +79,7 @@ async function buildValidatedRequest(
     directory: await loadUnitDirectoryOnDate(tx.db),
     law,
   })
-  return {...request, approver, unpaidFrom: findFirstUnpaidDate(person, request, law)}
+  return {...request, ...toLeavePayColumns(input), approver, unpaidFrom: findFirstUnpaidDate(person, request, law)}
 }
 
 const countHalfDays = async (tx: Tx, leave: Leave) => countLeaveDays(leave, await holidayCalendar(tx.db)) * 2

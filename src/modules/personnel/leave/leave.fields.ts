@@ -3,7 +3,14 @@ import {type Day, daysBetween} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError} from '#web/fields'
 import type {Leave} from './days.ts'
-import {isMedicalLeaveKind, type LeaveKind, leaveKinds, leaveSignerCapacities, reasonsForServiceBreak} from './leave.ts'
+import {
+  isMedicalLeaveKind,
+  type LeaveKind,
+  leaveKinds,
+  leaveKindsWithPayDecision,
+  leaveSignerCapacities,
+  reasonsForServiceBreak,
+} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 /**
@@ -42,6 +49,17 @@ export const leaveFields = {
   contact: field.text(200, {optional: true}),
   standIn: field.text(200, {optional: true, shownIf: ifKind('vacation')}),
 }
+
+/** Only the staff who record leave answer this, never the official who asks for the leave. */
+export const leavePayFields = {
+  isFullyPaid: field.yesNo({help: true, shownIf: ifKind(...leaveKindsWithPayDecision)}),
+}
+
+export type LeavePayInput = Partial<Input<typeof leavePayFields>>
+
+export const toLeavePayColumns = ({kind, isFullyPaid = null}: LeavePayInput & {kind: LeaveKind}) => ({
+  isFullyPaid: isFullyPaid !== null && leaveKindsWithPayDecision.includes(kind) ? Number(isFullyPaid) : null,
+})
 
 export const leaveSignatureFields = {
   decidedOn: field.actDay(),
@@ -99,6 +117,7 @@ export const toLeaveFormValues = (row: LeaveTable) => ({
   from: row.fromDay,
   to: row.toDay,
   hasCertificate: row.hasCertificate === null ? null : row.hasCertificate ? 'yes' : 'no',
+  isFullyPaid: row.isFullyPaid === 1 ? 'yes' : row.isFullyPaid === 0 ? 'no' : null,
 })
 
 export function validateLeaveDates({from, to, startsAtNoon, endsAtNoon}: Partial<CountInput>): Problem[] {

@@ -168,6 +168,10 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
         row.hasCertificate !== null && seesReason ? t(row.hasCertificate ? 'layout.yes' : 'layout.no') : null,
       ),
       ...optionalFact(t('leave.field.unpaidFrom'), day(row.unpaidFrom)),
+      ...optionalFact(
+        t('leave.field.isFullyPaid'),
+        typeof row.isFullyPaid === 'number' ? t(row.isFullyPaid ? 'layout.yes' : 'layout.no') : null,
+      ),
       // The contact address during sick leave may be a hospital ward, so it is hidden like the reason.
       ...optionalFact(t('leave.field.contact'), seesReason || !isMedicalLeaveKind(row.kind) ? row.contact : null),
       ...optionalFact(t('leave.field.standIn'), row.standIn),

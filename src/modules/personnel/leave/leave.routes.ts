@@ -39,6 +39,7 @@ import {
   leaveDecisionFields,
   leaveFields,
   leaveKindFields,
+  leavePayFields,
   leaveSignatureFields,
   toLeaveColumns,
   toLeaveFormValues,
@@ -205,6 +206,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     fields: {
       ...leaveFields,
       reason: field.textarea(500, {rows: 2, help: true, optional: true}),
+      ...leavePayFields,
       ...leaveSignatureFields,
     },
     widgets: ({id, unitId}, _, ctx) => offerApprovers(deps, {officialId: id, unitId, approver: 'head'}, ctx),
@@ -324,7 +326,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   form('correction', {
     path: `${leaveRoutePath}/correction`,
     requireOpen: requireActive,
-    fields: {...leaveFields, signedAs: leaveSignatureFields.signedAs, why: correctionReason},
+    fields: {...leaveFields, ...leavePayFields, signedAs: leaveSignatureFields.signedAs, why: correctionReason},
     adapt: ({state}) => (state === 'approved' ? {} : {signedAs: null}),
     widgets: () => ({why: {label: 'leave.field.correctionReason'}}),
     merges: true,

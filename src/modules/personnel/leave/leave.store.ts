@@ -21,7 +21,13 @@ export const leaves = withEvents('officialLeave', {
   event: 'personnel.leave',
   // The reason for the leave is not logged, because some users who can read the audit trail are not allowed to know it.
   unlogged: ['reason', 'approvedHalves', 'asSigned'],
-  say: {startsAtNoon: Boolean, endsAtNoon: Boolean, cancelFromNoon: Boolean, hasCertificate: Boolean},
+  say: {
+    startsAtNoon: Boolean,
+    endsAtNoon: Boolean,
+    cancelFromNoon: Boolean,
+    hasCertificate: Boolean,
+    isFullyPaid: Boolean,
+  },
 })
 
 const inDays = (halves: number) => halves / 2

@@ -72,3 +72,6 @@ type Signing = {signedAs: (typeof leaveSignerCapacities)[number] | null; approve
 
 export const isSignedTooLow = ({signedAs, approver}: Signing): boolean =>
   signedAs !== null && leaveSignerCapacities.indexOf(signedAs) < leaveSignerCapacities.indexOf(approver)
+
+/** The leave types for which HR can record whether all days are paid. */
+export const leaveKindsWithPayDecision: readonly LeaveKind[] = ['sick', 'long-illness', 'personal', 'spouse']

@@ -48,6 +48,8 @@ export type LeaveTable = Recorded & {
   hasCertificate: number | null
   /** The first unpaid date, for leave types whose pay ends on a date known in advance. */
   unpaidFrom: Day | null
+  /** The recorded decision on pay, for `leaveKindsWithPayDecision`. Null if none is recorded. */
+  isFullyPaid?: number | null
   state: LeaveState
   askedOn: Day
   approver: LeaveApprover

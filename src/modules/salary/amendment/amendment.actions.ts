@@ -106,7 +106,12 @@ async function addLineVersion(tx: Tx, {was, line, increase}: SalaryAmendmentCand
  * Drafts the orders that amend the salary increases in one budget pool. Each original order that is affected gets its
  * own amending order.
  */
-async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedPool, funding: string | null) {
+async function draftForPool(
+  tx: Tx,
+  deps: Deps,
+  {results: all, pool, budget, used}: AmendedPool,
+  funding: string | null,
+) {
   const [{round}] = all as [SalaryAmendmentCandidate]
   const until = arrearsCutoffDate(tx.today)
   const terms = {budget, used, funding, arrearsUntil: until, screening: t('salaryRound.paper.notScreened')}
@@ -115,7 +120,7 @@ async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedP
   )
   const ofPool = issued.find((order) => parseSalaryIncreaseTerms(order)?.poolId === pool.id) ?? issued[0]
   const draft = await createSalaryOrderDrafter(tx, round)
-  const owed = await loadArrearsCalculator(tx.db, round, all)
+  const owed = await loadArrearsCalculator(deps, tx.db, round, all)
   const planned = await loadSalariesBeingAmended(tx.db)
   const ids: string[] = []
   for (const group of Map.groupBy(all, ({was, line}) => `${was.orderId} ${line.retires}`).values()) {
@@ -160,7 +165,7 @@ async function draftAmendments(
   if (over.length > 0 && funding === null)
     throw invalidField('funding', 'salaryLine.problem.overBudget', {pools: over.join(', ')})
   const ids: string[] = []
-  for (const each of byPool) ids.push(...(await draftForPool(tx, each, each.needsFunding ? funding : null)))
+  for (const each of byPool) ids.push(...(await draftForPool(tx, deps, each, each.needsFunding ? funding : null)))
   await setSalaryLineAmendmentFlags(
     tx.db,
     ready.map(({was}) => was.id),

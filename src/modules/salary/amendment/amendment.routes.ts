@@ -65,11 +65,11 @@ function buildResultItem(each: SalaryAmendmentCandidate, arrears: number, t: Tra
   }
 }
 
-async function buildResultItems({db, clock}: Deps, found: SalaryAmendmentCandidate[], t: Translate) {
-  const until = arrearsCutoffDate(clock.today())
+async function buildResultItems(deps: Deps, found: SalaryAmendmentCandidate[], t: Translate) {
+  const until = arrearsCutoffDate(deps.clock.today())
   const items = []
   for (const [round, results] of Map.groupBy(found, (each) => each.round)) {
-    const owed = await loadArrearsCalculator(db, round, results)
+    const owed = await loadArrearsCalculator(deps, deps.db, round, results)
     for (const each of results) {
       const parts = [owed.salary(each, until), owed.special(each, until, each.special?.specialPay ?? 0)]
       items.push(buildResultItem(each, sumMonthlyAmounts(parts.flatMap(({arrears}) => arrears)), t))

@@ -143,7 +143,7 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
     lines.map(({officialId}) => officialId),
   )
   const amended = lines.flatMap(({edition, officialId}) => (edition > 1 ? officialId : []))
-  const {owed} = await loadOrderArrears(db, round, amended)
+  const {owed} = await loadOrderArrears(deps, round, amended)
   const addressees = await loadAddressees(db, lines)
   const results = lines.map((line, at) => {
     const order = orders.find(({id}) => id === line.orderId)

@@ -1,7 +1,7 @@
 // Reads each official's salary increase from the issued orders. Letters and exports use these figures, so that they
 // match the signed orders.
 
-import {type Reader, translator} from '#core'
+import {type Deps, type Reader, translator} from '#core'
 import {
   formatArrears,
   formatMonthlyArrears,
@@ -65,8 +65,9 @@ function lastDayOwed(order: OrderTable): Day {
  * month in which the order is dated, whereas the order's annex stops at the month in which it was drafted. Original
  * orders (`isAmendment` is false) owe back pay too, because they are issued after their effective date.
  */
-export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, officialIds: string[]) {
-  const {isPaid, exitOf} = await loadPayrollStatus(db, officialIds)
+export async function loadOrderArrears(deps: Deps, round: SalaryRoundTable, officialIds: string[]) {
+  const {db} = deps
+  const {paidShare, exitOf} = await loadPayrollStatus(deps, db, officialIds, round.effectiveOn)
   const {to, paidUntil} = salaryRoundDates(round)
   const rows = await loadSalaryHistoryRows(db, officialIds, to)
   const sent = parseSentOrderIds(round)
@@ -75,8 +76,10 @@ export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, offi
     const before = earlier.findLast((each) => each.id < id && givesSpecialPay(each.order))?.specialPay ?? 0
     const special = givesSpecialPay(order) ? specialPay - before : 0
     const salaryOn = createPayChangeLookup(rows.get(officialId) ?? [], id, isUndone)
-    return prorateByMonth(round.effectiveOn, until, (day) =>
-      isPaid(officialId, day) ? (isUndone ? -1 : 1) * (salaryOn(day) + (day <= paidUntil ? special : 0)) : 0,
+    return prorateByMonth(
+      round.effectiveOn,
+      until,
+      (day) => paidShare(officialId, day) * (isUndone ? -1 : 1) * (salaryOn(day) + (day <= paidUntil ? special : 0)),
     )
   }
   const owed = ({lines}: IssuedSalaryResult) =>

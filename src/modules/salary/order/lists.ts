@@ -47,7 +47,7 @@ async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: strin
       : belongsInProvincialSalaryOrder(line),
   )
   const {unsent, exitOf, rows} = await loadOrderArrears(
-    deps.db,
+    deps,
     round,
     shown.map(({officialId}) => officialId),
   )

@@ -1,8 +1,9 @@
 // Queries the personnel files and orders for the salaries of the officials in a salary round.
-import {type Reader, readInBatches} from '#core'
+import {type Deps, type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
 import {
   leftServiceStatus,
+  loadPaidShareLookup,
   parseIncreaseFigures,
   type SalaryIncreaseFigures,
   selectSalariesWithSourceOrder,
@@ -32,10 +33,10 @@ export async function loadSalaryHistoryRows(db: Reader, ids: string[], from: Day
 }
 
 /**
- * Returns `isPaid`, which says whether an official is paid by this province on a date, and `exitOf`, which describes
- * when the official left.
+ * Returns `paidShare`, the share of a day's pay that this province owes an official on a date from `from`, and
+ * `exitOf`, which describes when the official left.
  */
-export async function loadPayrollStatus(db: Reader, ids: string[]) {
+export async function loadPayrollStatus(deps: Deps, db: Reader, ids: string[], from: Day) {
   const rows = await readInBatches(ids, (batch) =>
     db
       .selectFrom('officialStatus as dated')
@@ -47,26 +48,19 @@ export async function loadPayrollStatus(db: Reader, ids: string[]) {
       .orderBy('dated.id'),
   )
   const statuses = byOfficial(rows)
-  const leave = await readInBatches(ids, (batch) =>
-    db
-      .selectFrom('officialLeave')
-      .select(['officialId', 'state', 'unpaidFrom', 'toDay'])
-      .where('officialId', 'in', batch)
-      .where('unpaidFrom', 'is not', null),
-  )
-  const unpaidLeave = byOfficial(leave.filter(({state}) => state === 'approved'))
-  function isPaid(officialId: string, day: Day): boolean {
-    if (unpaidLeave.get(officialId)?.some(({unpaidFrom, toDay}) => unpaidFrom && unpaidFrom <= day && day <= toDay))
-      return false
+  const shareAfterLeave = await loadPaidShareLookup(deps, db, ids, from)
+  function paidShare(officialId: string, day: Day): number {
     const {status, retiresOn = null} = findRowValidOn(statuses.get(officialId), day) ?? {}
-    return status !== leftServiceStatus && status !== suspendedStatus && (retiresOn === null || day < retiresOn)
+    const isServing =
+      status !== leftServiceStatus && status !== suspendedStatus && (retiresOn === null || day < retiresOn)
+    return isServing ? shareAfterLeave(officialId, day) : 0
   }
   function exitOf(officialId: string): Message | null {
     const last = statuses.get(officialId)?.at(-1)
     if (last?.status !== leftServiceStatus || last.validFrom === null) return null
     return {key: last.isElsewhere ? 'salaryLine.movedOn' : 'salaryLine.leftOn', values: {day: last.validFrom}}
   }
-  return {isPaid, exitOf}
+  return {paidShare, exitOf}
 }
 
 /** Lists the entries of these orders, earliest first. `officialId` limits the list to one official. */

@@ -133,10 +133,17 @@ export type RecalculatedResult = Awaited<ReturnType<typeof recalculateSalaryLine
  * Returns functions that calculate an amendment's arrears of salary and special pay up to a date. A retiring official
  * gets none, because the last increase counts only for the pension.
  */
-export async function loadArrearsCalculator(db: Reader, round: SalaryRoundTable, results: readonly SalaryResult[]) {
-  const {isPaid} = await loadPayrollStatus(
+export async function loadArrearsCalculator(
+  deps: Deps,
+  db: Reader,
+  round: SalaryRoundTable,
+  results: readonly SalaryResult[],
+) {
+  const {paidShare} = await loadPayrollStatus(
+    deps,
     db,
     results.map(({line}) => line.officialId),
+    round.effectiveOn,
   )
   const owed = (
     {officialId, retires}: SalaryLineWithNames,
@@ -145,7 +152,7 @@ export async function loadArrearsCalculator(db: Reader, round: SalaryRoundTable,
     differenceOn: (day: Day) => number,
   ) =>
     prorateByMonth(round.effectiveOn, last < until ? last : until, (day) =>
-      retires || !isPaid(officialId, day) ? 0 : differenceOn(day),
+      retires ? 0 : paidShare(officialId, day) * differenceOn(day),
     )
   return {
     salary: ({line, rows, steps, nextOn}: SalaryResult, until: Day) => ({

@@ -83,7 +83,7 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
     amending ? await loadSalariesBeingAmended(db) : undefined,
   )
   const results = new Map(reworked.map((each) => [each.line.officialId, each]))
-  const owed = await loadArrearsCalculator(db, round, amending ? reworked : [])
+  const owed = await loadArrearsCalculator(deps, db, round, amending ? reworked : [])
   const byId = new Map(orders.map((order) => [order.id, {order, until: parseSalaryIncreaseTerms(order)?.arrearsUntil}]))
   return named.flatMap((frozen): OutdatedOrderNote[] => {
     const {order, until} = byId.get(frozen.orderId) ?? {}
