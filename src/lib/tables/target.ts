@@ -16,7 +16,7 @@ import {cleanCell, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
 
 /**
  * Preset answers for imports through the API, where no user can be asked. If a table names a different year, period or
- * agency from the expected one, it is read with a remark, for which the upload is refused.
+ * agency from the expected one, it is read with a remark. A preview shows the remark, and an import without one is refused.
  */
 export const unattendedImportAnswers: ImportAnswers = {target: 'readAnyway'}
 

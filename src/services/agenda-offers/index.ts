@@ -12,8 +12,6 @@ export type AgendaProposal = {
   secret: boolean
 }
 
-export type AgendaProposalTexts = Pick<AgendaProposal, 'title' | 'background' | 'proposal'>
-
 /** A person affected by a proposed record. A committee member who is that person or a relative must be recused. */
 export type AffectedPerson = {officialId: string | null; name: string}
 
@@ -28,7 +26,8 @@ export type AgendaProposalKind = {
   may(ability: Ability): boolean
   /**
    * Loads in one batch the records that the user may propose to a committee: either those with the given `ids`, or up
-   * to `most` records that need a decision now.
+   * to `most` records that need a decision now. The committee reads an offered record again after each of its events,
+   * and its texts replace the offered ones in undecided agenda items, unless the secretary has reworded them.
    */
   offers(
     deps: Pick<Deps, 'clock'> & {db: Reader},
@@ -37,11 +36,8 @@ export type AgendaProposalKind = {
   ): Promise<AgendaProposal[]>
   /** The people whom the record concerns now. The committee reads them again after every event of the record. */
   concerned(db: Reader, id: string): Promise<AffectedPerson[]>
-  /**
-   * The record's texts now, if they can change after it is offered. They replace the offered texts in undecided agenda
-   * items, unless the secretary has reworded them.
-   */
-  texts?(db: Reader, id: string): Promise<AgendaProposalTexts | null>
+  /** Whether the record has been given up, so that the committee has nothing to decide. */
+  isAbandoned?(db: Reader, id: string): Promise<boolean>
   /** The subjects whose events can change the people concerned although they are about another record. */
   concernedDependsOn?: readonly string[]
   /**

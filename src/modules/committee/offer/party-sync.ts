@@ -73,8 +73,8 @@ async function changeParties(
  * Follows every change of an offered record in the same transaction. It also follows the record's agenda items, so that
  * an edit of an item's list cannot admit somebody whom the record concerns.
  */
-export function createPartyListener({modules}: Pick<Deps, 'modules'>): Listener {
-  const kinds = getAgendaProposalKinds(modules)
+export function createPartyListener(deps: Deps): Listener {
+  const kinds = getAgendaProposalKinds(deps.modules)
   const dependencies = [...kinds.values()].flatMap(({concernedDependsOn = []}) => concernedDependsOn)
   return {
     hears: [...kinds.keys(), ...dependencies, agendaItemSubject],
@@ -92,7 +92,7 @@ export function createPartyListener({modules}: Pick<Deps, 'modules'>): Listener 
         const kind = kinds.get(record.subject)
         if (!kind) continue
         await syncOfferedParties(tx, kind, record)
-        await syncOfferedTexts(tx, kind, record)
+        await syncOfferedTexts(tx, deps, kind, record)
       }
       await tx.flush()
     },
@@ -107,7 +107,7 @@ export const syncAllOfferedParties: JobRunner = async (deps, {caller, signal}) =
     const kind = kinds.get(record.subject)
     if (!kind) continue
     await transact(deps, caller, async (tx) => {
-      const hasNewTexts = await syncOfferedTexts(tx, kind, record)
+      const hasNewTexts = await syncOfferedTexts(tx, deps, kind, record)
       if ((await syncOfferedParties(tx, kind, record)) || hasNewTexts)
         tx.record({type: 'committee.offer.parties-updated', subject: record.subject, subjectId: record.subjectId})
     })

@@ -1,10 +1,13 @@
 // Keeps the texts of an offer, and of its undecided agenda items, equal to what the offered record says now.
-import {hasChangedFields, type Tx} from '#core'
-import type {AgendaProposalKind, AgendaProposalTexts} from '#services/agenda-offers'
+import {type Deps, hasChangedFields, systemActor, type Tx} from '#core'
+import type {AgendaProposal, AgendaProposalKind} from '#services/agenda-offers'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {proposedAgendaItems} from './offer.store.ts'
 import {toOfferTitle} from './offer.ts'
+import {withdrawOfferedMatter} from './source.actions.ts'
 import {listOfferedMatters} from './source.store.ts'
+
+type AgendaProposalTexts = Pick<AgendaProposal, 'title' | 'background' | 'proposal'>
 
 /** Replaces the offered paragraph where it is still whole, and keeps what the secretary wrote around it. */
 const replaceText = (text: string | null, before: string | null, after: string | null) =>
@@ -16,18 +19,25 @@ const followTexts = (item: AgendaProposalTexts, before: AgendaProposalTexts, aft
   proposal: replaceText(item.proposal, before.proposal, after.proposal),
 })
 
-/** @returns whether a text changed */
+/**
+ * Updates the texts. The matter is withdrawn instead if its record has been given up.
+ * @returns whether a text changed
+ */
 export async function syncOfferedTexts(
   tx: Tx,
+  deps: Deps,
   kind: AgendaProposalKind,
   {subject, subjectId}: {subject: string; subjectId: string},
 ): Promise<boolean> {
-  const current = await kind.texts?.(tx.db, subjectId)
-  if (!current) return false
-  const texts = {...current, title: toOfferTitle(current.title)}
-  const outdated = (await listOfferedMatters(tx.db, subject, [subjectId])).filter(
-    ({offer}) => (offer.state === 'waiting' || offer.state === 'placed') && hasChangedFields(offer, texts),
+  const matters = (await listOfferedMatters(tx.db, subject, [subjectId])).filter(
+    ({offer}) => offer.state === 'waiting' || offer.state === 'placed',
   )
+  if (await kind.isAbandoned?.(tx.db, subjectId)) for (const matter of matters) await withdrawOfferedMatter(tx, matter)
+  const ability = await deps.abilityOf(systemActor, tx.db)
+  const [current] = await kind.offers({db: tx.db, clock: deps.clock}, ability, {ids: [subjectId]})
+  if (!current) return false
+  const texts = {title: toOfferTitle(current.title), background: current.background, proposal: current.proposal}
+  const outdated = matters.filter(({offer}) => hasChangedFields(offer, texts))
   for (const {offer, items} of outdated) {
     await proposedAgendaItems.update(tx, offer, texts)
     for (const {id} of items.filter(({state}) => state === 'waiting' || state === 'open')) {

@@ -97,7 +97,7 @@ export async function receiveUploadedTable(
         )
       : null
   const asks = table !== null && !wantsJson(ctx) && needsUserReview(table, 'atOnce' in intake)
-  if (table && !isPerson) assertTableMatchesTarget(table)
+  if (table && !isPerson && 'atOnce' in intake) assertTableMatchesTarget(table)
   if (table && !asks) assertTableHasRows(table)
   const id = newId()
   const takeIn = (tx: Tx) => take(tx, intake, {id, name, location: null}, table)
@@ -150,7 +150,7 @@ function needsUserReview({reading, rows}: ParsedTable, atOnce: boolean): boolean
 }
 
 /**
- * Asserts that a table names no other year, period or agency. A program cannot be asked whether that is intended.
+ * Asserts that a table names no other year, period or agency. Without a preview, nobody can say that this is intended.
  * @throws Refusal invalid at `file`
  */
 function assertTableMatchesTarget({reading}: ParsedTable): void {

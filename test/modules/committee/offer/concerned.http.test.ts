@@ -66,7 +66,7 @@ async function offerOrder(t: ExecutionContext) {
   }
   const place = () => placeOffer(t, secretary, committeeId)
   const [chair, member] = [members[0]!.client, members[3]!.client]
-  return {...office, hr, chair, member, otherId, official, add, remove, place, decide, listPeople}
+  return {...office, hr, order, chair, member, otherId, official, add, remove, place, decide, listPeople}
 }
 
 const countRecusals = async ({db}: Deps) =>
@@ -264,4 +264,18 @@ test('the number of people in an offered order follows its lines until the item 
   await decide(placed)
   await add()
   t.regex(await background(), /จำนวน 2 ราย/)
+})
+
+test('a draft order that is discarded leaves the secretary’s queue or the agenda', async (t) => {
+  for (const isPlaced of [false, true]) {
+    const {deps, hr, order, place} = await offerOrder(t)
+    if (isPlaced) await place()
+    const query = isPlaced
+      ? deps.db.selectFrom('agendaItem').select('state').where('sourceId', 'is not', null)
+      : deps.db.selectFrom('agendaOffer').select('state')
+    t.deepEqual(await query.execute(), [{state: 'waiting'}])
+    const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+    await postAcceptedForm(t, hr, `${order}/discard`, {reason: 'ไม่ออกคำสั่ง', version: String(version)})
+    t.deepEqual(await query.execute(), [{state: 'withdrawn'}])
+  }
 })

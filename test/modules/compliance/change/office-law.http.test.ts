@@ -3,6 +3,7 @@ import {mock} from 'node:test'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {type Deps, openDatabase, transact} from '#core'
+import {hashToken} from '#lib'
 import {compliance, runComplianceCheck} from '#modules/compliance'
 import {reopenRuleChange} from '#modules/compliance/change/change.actions.ts'
 import {restoreBackup} from '#services/backup'
@@ -11,6 +12,7 @@ import {runJobs} from '#services/jobs'
 import {depsWithDatabase, serve} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {emptyDatabaseUrl, onceOf} from '../../../support/database.ts'
+import {clientForAccountId} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {tempFolder} from '../../../support/system/folder.ts'
 import {absenceRulePath, setUpComplianceOffice} from '../law-office.ts'
@@ -49,7 +51,11 @@ test('a corrected parameter, an added rule and a confirmation with its scan are 
   await restoreBackup(restored.db, restored.keys, file)
   await compliance.start?.(restored)
 
-  const there = (await serve(t, restored)).as(hr.cookie)
+  // A restore ends all sessions.
+  const tokenHash = hashToken(hr.cookie?.split('=')[1] ?? '')
+  const session = deps.db.selectFrom('session').select('accountId').where('tokenHash', '=', tokenHash)
+  const {accountId} = await session.executeTakeFirstOrThrow()
+  const there = await clientForAccountId(restored, await serve(t, restored), accountId)
   t.like((await model(absenceRulePath, there)).citation, {certainty: 'confirmed-office', clause: 'ข้อทดสอบ'})
   for (const path of [absenceRulePath, `/compliance/rules/${(await model(added)).ruleId}`])
     t.deepEqual(await model(path, there), await model(path))

@@ -1,9 +1,9 @@
 // Lets a draft personnel order be proposed as an agenda item, for orders that need a committee's agreement before they
 // are issued.
 
-import {type Ability, canSome, type Reader, translator, visible} from '#core'
+import {type Ability, canSome, type Reader, rowById, translator, visible} from '#core'
 import {pluckIds} from '#lib'
-import type {AgendaProposalKind, AgendaProposalTexts} from '#services/agenda-offers'
+import type {AgendaProposalKind} from '#services/agenda-offers'
 import {formatDay, fullName} from '#thai'
 import {countOrderLines} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
@@ -21,28 +21,22 @@ export const orderAgendaProposalKind: AgendaProposalKind = {
   async offers({db}, ability, which) {
     const orders = await ordersToOffer(db, ability, which)
     const counts = await countOrderLines(db, pluckIds(orders))
-    return orders.map((order) => ({
-      id: order.id,
-      unitId: order.unitId,
-      ...describeOrder(order, counts.get(order.id) ?? 0),
-      secret: order.secret === 1,
-    }))
-  },
-  async texts(db, id) {
-    const order = await db.selectFrom('personnelOrder').selectAll().where('id', '=', id).executeTakeFirst()
-    return order ? describeOrder(order, (await countOrderLines(db, [id])).get(id) ?? 0) : null
+    return orders.map(({id, unitId, kind, subject, effectiveOn, secret}) => {
+      const does = t(`order.kind.${kind}`)
+      const from = `มีผลตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')}`
+      return {
+        id,
+        unitId,
+        title: `ร่างคำสั่ง เรื่อง ${subject}`,
+        background: `คำสั่ง${does} จำนวน ${counts.get(id) ?? 0} ราย ${from}`,
+        proposal: `เห็นชอบให้ออกคำสั่ง${does}ตามที่เสนอ`,
+        secret: secret === 1,
+      }
+    })
   },
   concerned: peopleInOrder,
+  isAbandoned: async (db, id) => (await rowById(db, 'personnelOrder', id))?.state === 'discarded',
   sharesFiles: true,
-}
-
-function describeOrder({kind, subject, effectiveOn}: OrderTable, people: number): AgendaProposalTexts {
-  const does = t(`order.kind.${kind}`)
-  return {
-    title: `ร่างคำสั่ง เรื่อง ${subject}`,
-    background: `คำสั่ง${does} จำนวน ${people} ราย มีผลตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')}`,
-    proposal: `เห็นชอบให้ออกคำสั่ง${does}ตามที่เสนอ`,
-  }
 }
 
 /** Orders that are not issued yet, latest first. */

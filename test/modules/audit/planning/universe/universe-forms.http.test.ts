@@ -22,10 +22,11 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 const csv = (...lines: string[]) => Buffer.from(lines.join('\n'))
 
-async function desk(t: ExecutionContext, year = '2571') {
+async function desk(t: ExecutionContext) {
   const office = await setUpAuditOffice(t)
   const send = async (bytes: Uint8Array, {client} = office.auditor) =>
-    (await client.upload('/audit/universe/import', {year}, {field: 'file', name: 'ก.xlsx', bytes})).location ?? ''
+    (await client.upload('/audit/universe/import', {year: '2571'}, {field: 'file', name: 'ก.xlsx', bytes})).location ??
+    ''
   async function rowsAt(
     address: string | null,
   ): Promise<{input?: object; agency: string; problems?: {column: string}[]}[]> {
@@ -39,7 +40,7 @@ async function desk(t: ExecutionContext, year = '2571') {
 }
 
 once('each sample audit universe workbook imports with the expected row errors', async (t) => {
-  const {send, rowsAt} = await desk(t, '2570')
+  const {send, rowsAt} = await desk(t)
   const good = ['', '', '', '', '']
   const name = 'ชื่อโครงการ/กิจกรรม'
   const budget = 'งบประมาณ (บาท)'
@@ -61,7 +62,7 @@ once('each sample audit universe workbook imports with the expected row errors',
 })
 
 once('the example file yields the same items in every layout and combination of layouts', async (t) => {
-  const {deps, auditor, send, rowsAt} = await desk(t, '2570')
+  const {deps, auditor, send, rowsAt} = await desk(t)
   const example = await fetch(`${auditor.client.url}/audit/universe/import/example.xlsx`, {
     headers: {cookie: auditor.cookie},
   })

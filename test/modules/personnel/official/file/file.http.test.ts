@@ -219,12 +219,11 @@ test('a personnel file’s page runs the same number of queries however long its
   t.true(then <= 8, `of a past day ${then}: who asks, the official, what was said of him, and by which orders`)
 })
 
-test('an invalid as-of date shows a notice above the current data', async (t) => {
+test('an invalid as-of date shows a notice above the current personnel file', async (t) => {
   const at = await register(t)
   const client = await at.as('hr-head', at.provinceId)
-  for (const page of ['/personnel/officials', file(at.here.id)]) {
-    const [above = ''] = (await client.get(`${page}?asOf=32/13/2565`)).text.split('<section')
-    t.regex(above, /“32\/13\/2565” ไม่ถูกต้อง จึงแสดงข้อมูลของวันนี้/, page)
-    t.false((await client.get(page)).text.includes('จึงแสดงข้อมูลของวันนี้'))
-  }
+  const page = file(at.here.id)
+  const [above = ''] = (await client.get(`${page}?asOf=32/13/2565`)).text.split('<section')
+  t.regex(above, /“32\/13\/2565” ไม่ถูกต้อง จึงแสดงข้อมูลของวันนี้/)
+  t.false((await client.get(page)).text.includes('จึงแสดงข้อมูลของวันนี้'))
 })

@@ -54,7 +54,7 @@ test('the printed personnel record refuses a date that cannot be read', async (t
 
 test('a page that refuses a filter offers no export, which would leave that filter out', async (t) => {
   const {hr} = await setUp(t)
-  const exportLink = /href="[^"]*\/export\./
+  const exportLink = /href="[^"]*\.(xlsx|csv)/
   for (const name of ['to.retiresOn', 'asOf', 'knownOn']) {
     t.regex(
       (await hr.get(`${staff}?${name}=${name === 'to.retiresOn' ? '30/9/2570' : '15/1/2570'}`)).text,
