@@ -77,6 +77,16 @@ test('a petition submitted twice by one person is merged and notified once, but 
   t.deepEqual((await follow(other.code)).told, [])
 })
 
+test('the words and name of a triaged petition give no code for its progress', async (t) => {
+  const {send, follow, take} = await setUpCentreWithPortal(t)
+  const first = await send(namedPetitionerInput)
+  await take(first, 'sorting', {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน', words: 'บันทึกภายใน'})
+  const copy = await send(namedPetitionerInput)
+  await take(first, 'telling', {what: 'progress', way: 'page', words: 'ช่างจะไปดูวันจันทร์'})
+  t.is((await follow(first.code)).told.length, 1)
+  t.deepEqual((await follow(copy.code)).told, [])
+})
+
 test('a flood of submissions is rate-limited, but a visitor who spent time on the form can still submit', async (t) => {
   const {deps, nobody} = await setUpCentreWithPortal(t)
   const {ticket} = (await nobody.getJson('/tell')).json()

@@ -15,14 +15,15 @@ import {buildPetitionerIndexes, isProtectedPetitioner} from '../matter/petitione
 import type {MatterTable} from '../matter/tables.ts'
 import {savePetitionerFeedback} from '../notification/notification.actions.ts'
 import {translateToThai} from '../notification/notification.ts'
-import {listOpenMattersByTitle, matterById} from './tell.store.ts'
+import {listUntriagedMattersByTitle, matterById} from './tell.store.ts'
 import type {PetitionInput, portalFeedbackFields} from './tell.ts'
 
 const duplicateWindowDays = 30
 
 /**
  * Registers a matter from the public portal and returns a new receipt code. A recent duplicate from the same sender is
- * joined to the first submission automatically.
+ * joined to the first submission automatically, but only before triage. Afterwards an agency may have read the text,
+ * and could use it to follow the matter or to confirm a guess at the petitioner.
  */
 export async function submitPortalMatter(tx: Tx, deps: Deps, input: PetitionInput): Promise<{code: string}> {
   const unitId = await findRootUnitId(tx.db)
@@ -39,11 +40,11 @@ export async function submitPortalMatter(tx: Tx, deps: Deps, input: PetitionInpu
   const entry = {...arrival, ...payload, title, nature: 'complaint' as const, urgent: 0, centreOnly: 1}
   const {matter, code} = await createMatter(tx, deps, entry, {identity})
   const same = {...payload, ...buildPetitionerIndexes(deps.keys, input)}
-  const earlier = (await listOpenMattersByTitle(tx.db, title, addDays(tx.today, -duplicateWindowDays))).find(
+  const earlier = (await listUntriagedMattersByTitle(tx.db, title, addDays(tx.today, -duplicateWindowDays))).find(
     (other) => other.id !== matter.id && !hasChangedFields(other, same),
   )
   const first = earlier && (await matters.locked(tx, earlier.id, null))
-  if (first && (await acceptsJoinedMatters(tx.db, first)))
+  if (first?.state === 'new' && (await acceptsJoinedMatters(tx.db, first)))
     await matters.change(tx, matter, {state: 'joined', joinedToId: first.id, toldOn: first.toldOn}, 'sent-again')
   return {code}
 }

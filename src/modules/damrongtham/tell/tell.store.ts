@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import type {Day} from '#thai'
-import {matterNumber, openMatterStates} from '../matter/matter.ts'
+import {matterNumber} from '../matter/matter.ts'
 
 export async function findMatterByReceiptHash(db: Reader, receiptHash: string) {
   const matter = await db
@@ -16,17 +16,17 @@ export const matterById = (db: Reader, id: string) =>
   db.selectFrom('matter').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
 /**
- * Lists the open matters with this title received since a date, with the fields needed to detect a duplicate
+ * Lists the untriaged matters with this title received since a date, with the fields needed to detect a duplicate
  * submission.
  */
-export const listOpenMattersByTitle = (db: Reader, title: string, since: Day) =>
+export const listUntriagedMattersByTitle = (db: Reader, title: string, since: Day) =>
   db
     .selectFrom('matter')
     .innerJoin('petitioner', 'petitioner.matterId', 'matter.id')
     .select(['matter.id', 'what', 'district', 'subdistrict', 'spot', 'petitionerKind', 'replyWay', 'mayShare'])
     .select(['nameIndex', 'phoneIndex', 'otherPhoneIndex'])
     .where('receivedOn', '>=', since)
-    .where('state', 'in', openMatterStates)
+    .where('state', '=', 'new')
     .where('title', '=', title)
     .orderBy('matter.id')
     .execute()

@@ -51,9 +51,13 @@ export const findComplainantByReceiptHash = (db: Reader, receiptHash: string) =>
 export async function findDocketIdByComplaintHash(
   db: Reader,
   letterHash: string,
-  ability?: Ability,
+  among: {ability: Ability} | {unscreenedOf: string},
 ): Promise<string | null> {
-  const row = await (ability ? selectAccessibleDockets(db, ability, 'edit') : db.selectFrom('docket'))
+  const candidates =
+    'ability' in among
+      ? selectAccessibleDockets(db, among.ability, 'edit')
+      : db.selectFrom('docket').where('state', '=', 'received').where('receivedOn', '=', among.unscreenedOf)
+  const row = await candidates
     .select('docket.id')
     .where('docket.id', 'in', db.selectFrom('complainant').select('docketId').where('letterHash', '=', letterHash))
     .where('docket.closedOn', 'is', null)

@@ -36,7 +36,7 @@ export async function enterComplaint(tx: Tx, deps: Deps, entered: NewComplaint) 
   tx.require('enter', docketSubject, {unitId})
   const ids = accused.map(({officialId}) => officialId).sort()
   const letterHash = hashComplaint(deps.keys, input, input.channel, input.letter, ids)
-  const earlier = await findDocketIdByComplaintHash(tx.db, letterHash, tx.ability)
+  const earlier = await findDocketIdByComplaintHash(tx.db, letterHash, {ability: tx.ability})
   const dossier = earlier ? await lockDocket(tx, earlier) : await createComplaintDocket(tx, deps, entered)
   const {docket} = dossier
   const {wantsSecrecy, named} = input

@@ -25,8 +25,9 @@ import type {DocketTable} from '../docket/tables.ts'
 import {buildStepContext, type NewStep, writeStep} from '../step/step-write.ts'
 
 /**
- * Creates a docket for a complaint, unless an open docket was created from an identical letter. In both cases the
- * complainant gets their own receipt code.
+ * Creates a docket for a complaint, unless an identical letter of the same day is still unscreened. In both cases the
+ * complainant gets their own receipt code. A later copy gets its own docket, because its sender may be somebody who
+ * has read the complaint and wants to follow the case.
  */
 export async function submitPublicComplaint(
   tx: Tx,
@@ -38,16 +39,15 @@ export async function submitPublicComplaint(
   const identity = readComplainantIdentity(letter)
   if (unitId === null) throw notFound()
   const {named, wantsSecrecy} = letter
-  const earlier = await findDocketIdByComplaintHash(tx.db, letterHash)
+  const receivedOn = await currentReceiptDate(tx.db, clock)
+  const earlier = await findDocketIdByComplaintHash(tx.db, letterHash, {unscreenedOf: receivedOn})
   const entry = {
     ...buildRedactedDocketTextColumns(letter),
     unitId,
     channel: 'web',
     anonymous: Number(identity === null),
   } as const
-  const {docket} = earlier
-    ? await lockDocket(tx, earlier)
-    : await createDocket(tx, {...entry, receivedOn: await currentReceiptDate(tx.db, clock)}, {named})
+  const {docket} = earlier ? await lockDocket(tx, earlier) : await createDocket(tx, {...entry, receivedOn}, {named})
   const namesGovernor = named.includes('governor') || mentionsPosition(docket.against, 'governor')
   const code = newReceiptCode()
   await addComplainant(tx, keys, docket, {identity, wantsSecrecy, namesGovernor, letterHash, code})

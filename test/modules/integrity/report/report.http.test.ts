@@ -121,6 +121,17 @@ test('the same complaint sent five times creates one docket, and each receipt co
     t.like((await nobody.postJson(follow, {code: code.toLowerCase().replaceAll('-', ' ')})).json(), {reference})
 })
 
+test('the words of a complaint that is being screened, or came on an earlier day, give no code for its case', async (t) => {
+  const {deps, report} = await setUpComplaintPortal(t)
+  const first = await report()
+  t.is((await report()).reference, first.reference)
+  await deps.db.updateTable('docket').set({state: 'screening'}).execute()
+  const second = await report()
+  t.not(second.reference, first.reference)
+  await deps.db.updateTable('docket').set({receivedOn: '2026-10-02'}).execute()
+  t.false([first.reference, second.reference].includes((await report()).reference))
+})
+
 test('after a complaint is merged, the complainant’s progress page shows the status of the surviving docket, but no messages meant for other complainants', async (t) => {
   const {deps, head, bySystem, docket, report} = await setUpComplaintPortal(t)
   const {id, visitor, reference} = await report(namedComplainantInput)
