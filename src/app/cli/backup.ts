@@ -58,7 +58,7 @@ export const restoreCommand: Command = {
     if (!existsSync(file)) throw new UsageError('noFile', {file})
     const keyFile = values.key === undefined ? undefined : await readFile(values.key).catch(() => null)
     if (keyFile === null) throw new UsageError('noFile', {file: values.key ?? ''})
-    const {databaseUrl, migrationDatabaseUrl, secretFile} = readConfig(loadEnvironment())
+    const {databaseUrl, migrationDatabaseUrl, secretFile, dataDir} = readConfig(loadEnvironment())
     const db = openDatabase(migrationDatabaseUrl ?? databaseUrl)
     try {
       const keys = keyFile ? parseKeyFileForRestore(keyFile) : readKeys(secretFile)
@@ -67,6 +67,7 @@ export const restoreCommand: Command = {
         ...createMigrationProgressPrinter(lang),
         by: {actor: consoleActor(userInfo().username).name, address: null},
         onProgress: createBackupProgressPrinter(lang),
+        dataDir,
         upgrades: !values['no-upgrade'],
         beforeFinish: () => saveRestoredKeys(secretFile, keys),
       })

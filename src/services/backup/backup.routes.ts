@@ -49,6 +49,7 @@ export function backupRoutes(router: Routes, deps: Deps): void {
         {text: t('backup.review.passwords'), href: null},
         {text: t('backup.review.tokens'), href: allTokensPath},
         {text: t('backup.review.ended'), href: null},
+        {text: t('backup.review.disposals'), href: null},
       ]
       const title = restore && t('backup.restoredAsOf', {madeAt: restore.backedUpAt})
       return {

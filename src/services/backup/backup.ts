@@ -19,11 +19,12 @@ import {
   NoRoomForBackupError,
   type RoomMaker,
 } from './free-space.ts'
+import {type OfficeFiles, readOfficeFiles} from './office-files.ts'
 import type {BackupProgressListener} from './progress.ts'
 import {DamagedBackupError, readEncryptedBackup, writeEncryptedBackup} from './sealed-file.ts'
 
 /** The header of a backup, stored as its first chunk. Every other chunk holds rows of one table. */
-export type BackupHeader = {madeAt: string; migrations: string[]}
+export type BackupHeader = {madeAt: string; migrations: string[]; files?: OfficeFiles}
 export type BackupChunk = {table: string; columns: string[]; rows: unknown[][]}
 
 export type BackupResult = {file: string; bytes: number; records: number; attachments: number; madeAt: string}
@@ -43,7 +44,13 @@ export const decodeBackupValue = (value: unknown): unknown =>
     ? Buffer.from((value as {bytes: string}).bytes, 'base64')
     : (value as string | number | null)
 
-type BackupDeps = Pick<Deps, 'db' | 'keys' | 'clock'>
+type BackupDeps = Pick<Deps, 'db' | 'keys' | 'clock'> & {config?: Pick<Deps['config'], 'dataDir'>}
+
+const buildHeader = async ({db, clock, config}: BackupDeps): Promise<BackupHeader> => ({
+  madeAt: clock.now(),
+  migrations: await listAppliedMigrations(db),
+  files: config ? await readOfficeFiles(config.dataDir) : {},
+})
 
 /**
  * Writes a backup to a path. An existing file is overwritten, so check it with `isEarlierBackup` first.
@@ -91,10 +98,11 @@ const refuseIfDiskFills = <T>(folder: string, write: () => Promise<T>): Promise<
   })
 
 /** Checks the free space. If it is scarce, the backup is measured by compressing the data without writing it. */
-function ensureRoom({db, clock}: BackupDeps, folder: string, makeRoom?: RoomMaker): Promise<void> {
+function ensureRoom(deps: BackupDeps, folder: string, makeRoom?: RoomMaker): Promise<void> {
+  const {db} = deps
   async function fits(bytes: number): Promise<boolean> {
     const tables = await listTablesToBackUp(db)
-    const head: BackupHeader = {madeAt: clock.now(), migrations: await listAppliedMigrations(db)}
+    const head = await buildHeader(deps)
     async function* texts(rowsOf: (table: string) => AsyncIterable<RawRow>) {
       yield JSON.stringify(head)
       for (const table of tables)
@@ -114,14 +122,14 @@ const listTablesToBackUp = async (db: Deps['db']): Promise<string[]> =>
  * @throws Error if the written file cannot be read back
  */
 async function writeAndVerify(
-  {db, keys, clock}: BackupDeps,
+  deps: BackupDeps,
   file: string,
   onProgress?: BackupProgressListener,
 ): Promise<Omit<BackupResult, 'file'>> {
-  const madeAt = clock.now()
+  const {db, keys} = deps
+  const head = await buildHeader(deps)
   const counted = {records: 0, attachments: 0}
   const tables = await listTablesToBackUp(db)
-  const head: BackupHeader = {madeAt, migrations: await listAppliedMigrations(db)}
   const reportPiece = onProgress && (await createWritingReporter(db, onProgress))
   async function* texts(rowsOf: (table: string) => AsyncIterable<RawRow>) {
     yield JSON.stringify(head)
@@ -137,7 +145,7 @@ async function writeAndVerify(
   const bytes = await withConsistentSnapshot(db, (rowsOf) => writeEncryptedBackup(file, keys, texts(rowsOf)))
   const {records: read} = await checkBackup(file, keys, onProgress)
   if (read !== counted.records) throw new Error(`${file} holds ${read} of ${counted.records} records`)
-  return {bytes, ...counted, madeAt}
+  return {bytes, ...counted, madeAt: head.madeAt}
 }
 
 /** For estimating progress, one row counts as this many bytes of an attachment. */
@@ -176,7 +184,8 @@ export async function checkBackup(
 
 const isText = (value: unknown) => typeof value === 'string'
 const isValue = (value: unknown) => typeof value !== 'object' || !value || ('bytes' in value && isText(value.bytes))
-const isBackupHeader = ({madeAt, migrations}: BackupHeader) => isText(madeAt) && migrations.every(isText)
+const isBackupHeader = ({madeAt, migrations, files = {}}: BackupHeader) =>
+  isText(madeAt) && migrations.every(isText) && Object.values(files).every(isText)
 const isBackupChunk = ({table, columns, rows}: BackupChunk) =>
   isText(table) && columns.every(isText) && rows.every((row) => row.length === columns.length && row.every(isValue))
 

@@ -56,6 +56,7 @@ async function replaceInstallation(
       return await restoreBackup(owner, keys, file, {
         by: {actor: setupActor.name, address},
         verifiedHead,
+        dataDir: deps.config.dataDir,
         onProgress,
         onStep(migration, at, of) {
           deps.log.info({migration, at, of}, 'upgrading the restored data')

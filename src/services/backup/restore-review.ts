@@ -8,27 +8,35 @@ export const restoreReviewPath = '/health/restore'
 
 const reviewedEventType = 'backup.restore.reviewed'
 
-/** Finds the latest restore, unless it has been reviewed. */
-export async function findUnreviewedRestore(db: Reader): Promise<{id: string; backedUpAt: string} | null> {
+/** Finds the latest restore, unless it has been reviewed. A module's own review has its own `eventType`. */
+export async function findUnreviewedRestore(
+  db: Reader,
+  eventType = reviewedEventType,
+): Promise<{id: string; backedUpAt: string} | null> {
   const id = await findLastRestoreId(db)
   if (!id) return null
   const events = await loadRecordEvents(db, backupSubject, id)
   const restore = events.find((event) => event.id === id)
-  if (!restore || events.some(({type}) => type === reviewedEventType)) return null
+  if (!restore || events.some(({type}) => type === eventType)) return null
   return {id, backedUpAt: String(restore.payload?.after?.backedUpAt ?? restore.at)}
 }
 
 /** @throws Refusal conflict if no restore awaits its review */
-export async function requireUnreviewedRestore(db: Reader) {
-  const restore = await findUnreviewedRestore(db)
+export async function requireUnreviewedRestore(db: Reader, eventType = reviewedEventType) {
+  const restore = await findUnreviewedRestore(db, eventType)
   if (!restore) throw conflict('backup.problem.nothingToReview')
   return restore
 }
 
-export async function markRestoreReviewed(tx: Tx): Promise<void> {
+/** Records a review of the latest restore. The caller checks the permission. */
+export async function recordRestoreReview(tx: Tx, eventType: string): Promise<void> {
+  const {id} = await requireUnreviewedRestore(tx.db, eventType)
+  tx.record({type: eventType, subject: backupSubject, subjectId: id, unitId: null})
+}
+
+export function markRestoreReviewed(tx: Tx): Promise<void> {
   tx.require('make', backupSubject, {})
-  const {id} = await requireUnreviewedRestore(tx.db)
-  tx.record({type: reviewedEventType, subject: backupSubject, subjectId: id, unitId: null})
+  return recordRestoreReview(tx, reviewedEventType)
 }
 
 export const restoreReviewTasks: TaskLoader = async ({db}) => {

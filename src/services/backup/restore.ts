@@ -15,6 +15,7 @@ import {
 import type {Keys} from '#lib'
 import {dropRestoredUnsentMail} from '#services/mail'
 import {type BackupChunk, type BackupHeader, checkBackup, decodeBackupValue} from './backup.ts'
+import {restoreOfficeFiles} from './office-files.ts'
 import type {BackupProgressListener} from './progress.ts'
 import {RestoreKeyError} from './restore-keys.ts'
 import {endRestoredCredentials} from './restored-credentials.ts'
@@ -35,6 +36,8 @@ export function classifyRestoreError(error: unknown): string | null {
 type RestoreOptions = RebuildOptions & {
   by?: Pick<RestoreRecord, 'actor' | 'address'>
   onProgress?: BackupProgressListener
+  /** The folder that receives the office's own files. */
+  dataDir?: string
   /** The result of `verifyRestorable`, if the caller has already verified the file. */
   verifiedHead?: BackupHeader
 }
@@ -49,9 +52,9 @@ export async function restoreBackup(
   db: Kysely<Database>,
   keys: Keys,
   file: string,
-  {by = {actor: systemActor.name, address: null}, onProgress, verifiedHead, ...options}: RestoreOptions = {},
+  {by = {actor: systemActor.name, address: null}, onProgress, verifiedHead, dataDir, ...options}: RestoreOptions = {},
 ): Promise<RestoreResult> {
-  const {madeAt, migrations} = verifiedHead ?? (await verifyRestorable(db, keys, file, onProgress))
+  const {madeAt, migrations, files = {}} = verifiedHead ?? (await verifyRestorable(db, keys, file, onProgress))
   const counted = {records: 0, attachments: 0}
   async function* pieces() {
     // Migrations may have queued jobs in the new tables; the backup has its own.
@@ -67,6 +70,7 @@ export async function restoreBackup(
       counted.records += rows.length
       if (table === 'file') counted.attachments += rows.length
     }
+    if (dataDir) await restoreOfficeFiles(dataDir, files)
     yield* await buildRestoreEventRows(db, keys, {...by, file: resolve(file), backedUpAt: madeAt})
   }
   await rebuildDatabase(db, {migrations, pieces: pieces()}, () => isDatabaseUnused(db), {

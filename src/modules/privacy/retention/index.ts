@@ -1,12 +1,15 @@
 // The retention module: how long records are kept, and how they are destroyed through approved disposal lists.
 import {can, canSome, type Module} from '#core'
-import {audienceWithPermission, type TaskLoader} from '#services/tasks'
+import {findUnreviewedRestore} from '#services/backup'
+import {audienceWithPermission, defineTaskSource, type TaskLoader} from '#services/tasks'
 import {destroyListedRecords} from './disposal.actions.ts'
 import {disposals, legalHolds, listApprovedDisposals, retentionPeriods} from './retention.store.ts'
 import {
   disposalApprovalKindName,
   disposalPath,
   disposalSubject,
+  disposalsAfterRestorePath,
+  disposalsRepeatedEventType,
   formatDisposalNumber,
   recordDestructionJobName,
   retentionPath,
@@ -25,6 +28,13 @@ const disposalTasks: TaskLoader = async ({db}, {ability}) => {
     }))
 }
 
+const restoreTasks: TaskLoader = async ({db}) => {
+  const restore = await findUnreviewedRestore(db, disposalsRepeatedEventType)
+  if (!restore) return []
+  const about = {key: 'backup.restoredAsOf', values: {madeAt: restore.backedUpAt}}
+  return [{label: {key: 'retention.restored.title'}, about, href: disposalsAfterRestorePath, kind: 'request'}]
+}
+
 export const retention: Module = {
   name: 'retention',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
@@ -40,5 +50,8 @@ export const retention: Module = {
       shows: (ability) => canSome(ability, 'edit', disposalSubject) || canSome(ability, 'edit', retentionPeriodSubject),
     },
   ],
-  tasks: [{concerns: audienceWithPermission('edit', 'Disposal'), read: disposalTasks}],
+  tasks: [
+    {concerns: audienceWithPermission('edit', 'Disposal'), read: disposalTasks},
+    defineTaskSource(audienceWithPermission('edit', retentionPeriodSubject), restoreTasks),
+  ],
 }

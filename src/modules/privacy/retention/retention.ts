@@ -60,6 +60,12 @@ export const retentionPeriodPath = (kind: string): string => `${retentionPath}/$
 export const disposalsPath = `${privacyPath}/disposals`
 export const disposalPath = (id: string): string => `${disposalsPath}/${id}`
 export const newDisposalPath = (kind: string): string => `${retentionPeriodPath(kind)}/list`
+export const disposalsAfterRestorePath = `${privacyPath}/restore`
+/**
+ * A restore brings back the records that were destroyed after the backup, and loses later legal holds. This event
+ * records that both were repeated from the signed papers, which are all that remains of them.
+ */
+export const disposalsRepeatedEventType = 'backup.restore.disposals-repeated'
 export const legalHoldsPath = `${privacyPath}/holds`
 export const legalHoldPath = (id: string): string => `${legalHoldsPath}/${id}`
 

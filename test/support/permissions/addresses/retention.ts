@@ -11,6 +11,7 @@ export const retentionRouteAccess: Record<string, RouteAccess> = {
   [`GET ${at}/retention`]: knows,
   ...form(`${at}/retention/:kind`, sets),
   ...form(`${at}/retention/:kind/list`, lists),
+  ...form(`${at}/restore`, sets),
   [`GET ${at}/disposals`]: knows,
   [`GET ${at}/disposals/:id`]: knows,
   [`GET ${at}/disposals/:id/print`]: knows,
