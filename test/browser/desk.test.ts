@@ -32,7 +32,8 @@ const leftOn = (page: Page) =>
   page.evaluate<string>(`new Promise((resolve) => {
     indexedDB.open('outbox').onsuccess = ({target}) => {
       target.result.transaction('matters').objectStore('matters').getAll().onsuccess = ({target}) =>
-        resolve(JSON.stringify([target.result, sessionStorage, localStorage]))
+        resolve(JSON.stringify([target.result, sessionStorage, localStorage], (_, value) =>
+          value instanceof ArrayBuffer ? new TextDecoder().decode(value) : value))
     }
   })`)
 
@@ -106,6 +107,7 @@ test.serial(
     await page.reload()
     await lines(page, 'waiting').nth(1).waitFor()
     t.is(await page.evaluate('document.documentElement.scrollWidth'), 375)
+    t.notRegex(await leftOn(page), new RegExp(`ฝาย|คำพัน|ไฟฟ้า|PDF-1|${code}`))
 
     await context.clearCookies()
     await context.setOffline(false)
@@ -115,7 +117,8 @@ test.serial(
     // The first upload reaches the server, but its response is lost.
     await page.evaluate(`{
     const real = fetch
-    window.fetch = (...given) => real(...given).then(() => Promise.reject(new Error('lost')))
+    window.fetch = (address, options) =>
+      real(address, options).then((answer) => (address === '${entry}' ? Promise.reject(new Error('lost')) : answer))
     dispatchEvent(new Event('online'))
   }`)
     await lines(page, 'signed-out').waitFor({state: 'detached'})
@@ -142,6 +145,8 @@ test.serial(
     t.is((await loadPetitioner(deps.db, id)).receiptHash, hashReceiptCode(deps.keys, code))
     t.like((await head.getJson(`/damrongtham/matters/${id}`)).json().files, [{name: 'ฝาย.pdf'}])
     t.notRegex(await leftOn(page), /ฝาย|คำพัน|ไฟฟ้า/)
+    const notes = await deps.db.selectFrom('matterNote').select('words').execute()
+    t.is(notes.filter(({words}) => words.startsWith('ผู้รับเรื่อง: ')).length, 2)
     t.deepEqual(faults, [])
   },
 )

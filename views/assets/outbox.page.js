@@ -1,6 +1,6 @@
 // The offline outbox for new matters. A matter is stored on the device, then sent, and deleted once the server returns
 // its number. All attempts use one idempotency key, so the server registers the matter once. The form itself is in
-// `entry.page.js`.
+// `entry.page.js`. A stored matter is encrypted, and only the server can supply its key (`outbox.ts`).
 const box = document.querySelector('#outbox')
 const entry = box?.dataset.entry
 const [again, longest] = [20_000, 300_000]
@@ -11,6 +11,8 @@ const [again, longest] = [20_000, 300_000]
  */
 const news = new Map()
 const onItsWay = new Map()
+/** The readable form of each matter that this page has taken or decrypted, by its key. It is in memory only. */
+const readable = new Map()
 let latest = null
 
 const asked = (request) =>
@@ -32,26 +34,68 @@ async function inStore(act, mode = 'readwrite') {
   })
 }
 
-const stored = () => inStore((store) => store.getAll(), 'readonly').catch(() => [])
+/** Lists the stored matters, with the content of those that this page can read. */
+const stored = async () =>
+  (await inStore((store) => store.getAll(), 'readonly').catch(() => [])).map((it) => ({...it, ...readable.get(it.key)}))
+
+const curve = {name: 'ECDH', namedCurve: 'P-256'}
+const fromBase64 = (text) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0))
+const importAesKey = (bytes) => crypto.subtle.importKey('raw', bytes, 'AES-GCM', false, ['encrypt', 'decrypt'])
+
+/**
+ * Stores a matter, encrypted with a key that the device then forgets. Fails without HTTPS, where browsers offer no
+ * encryption.
+ */
+async function save({key, takenAt, fields, title, code, officer, errors}) {
+  const {subtle} = crypto
+  const server = await subtle.importKey('raw', fromBase64(box.dataset.publicKey), curve, false, [])
+  const own = await subtle.generateKey(curve, false, ['deriveBits'])
+  const secret = await subtle.deriveBits({name: 'ECDH', public: server}, own.privateKey, 256)
+  const aesKey = await importAesKey(await subtle.digest('SHA-256', secret))
+  const form = new FormData()
+  form.append('details', JSON.stringify({title, code, officer, errors}))
+  for (const [name, value] of fields) form.append(name, value)
+  const packed = new Response(form)
+  const type = packed.headers.get('content-type')
+  const iv = crypto.getRandomValues(new Uint8Array(12))
+  const data = await subtle.encrypt({name: 'AES-GCM', iv}, aesKey, await packed.arrayBuffer())
+  const publicKey = btoa(String.fromCharCode(...new Uint8Array(await subtle.exportKey('raw', own.publicKey))))
+  return inStore((store) => store.put({key, takenAt, encrypted: {publicKey, iv, type, data}}))
+}
+
+const postForm = (address, body) =>
+  fetch(address, {method: 'POST', body, headers: {accept: 'application/json'}, signal: AbortSignal.timeout(longest)})
+const isSignedOut = ({status}) => [401, 403, 404].includes(status)
+
+/** Decrypts a stored matter with the key that the server supplies. Returns null if no officer is signed in. */
+async function decrypt({key, takenAt, encrypted: {publicKey, iv, type, data}}) {
+  const answer = await postForm(box.dataset.keyAddress, new URLSearchParams({publicKey}))
+  if (isSignedOut(answer)) return null
+  const aesKey = await importAesKey(fromBase64((await answer.json()).key))
+  const packed = await crypto.subtle.decrypt({name: 'AES-GCM', iv}, aesKey, data)
+  const [[, details], ...fields] = await new Response(packed, {headers: {'content-type': type}}).formData()
+  readable.set(key, {key, takenAt, fields, ...JSON.parse(details)})
+  return readable.get(key)
+}
 
 /**
  * Posts a petition that is queued in the browser. Returns `{receipt}` on success, `{errors}` keyed by field, or
  * `{signedOut}`. Returns `{}` if it is unknown whether the server received it.
  */
-async function post({key, code, takenAt, fields}) {
+async function post({key, code, takenAt, fields, officer}) {
   const body = new FormData()
   for (const [name, value] of fields) body.append(name, value)
   body.set('submission', key)
   body.set('code', code)
+  body.set('officer', officer ?? '')
   body.set('waited', Math.max(0, Math.round((Date.now() - takenAt) / 1000)))
-  const headers = {accept: 'application/json'}
-  const answer = await fetch(entry, {method: 'POST', body, headers, signal: AbortSignal.timeout(longest)})
+  const answer = await postForm(entry, body)
   // A reverse proxy rejected the files as too large.
   if (answer.status === 413 && !answer.headers.get('content-type')?.includes('json'))
     return {errors: {files: box.dataset.tooLarge}}
   const said = await answer.json()
   if (answer.ok && said.number) return {receipt: said}
-  if ([401, 403, 404].includes(answer.status)) return {signedOut: true}
+  if (isSignedOut(answer)) return {signedOut: true}
   const {fields: wrong, message, questions, confirmed} = said.error
   if (questions) return {errors: {receivedOn: questions.join(' · ')}, confirmed}
   return [409, 413, 422].includes(answer.status) ? {errors: Object.keys(wrong).length > 0 ? wrong : {'': message}} : {}
@@ -63,8 +107,11 @@ async function deliver(matter) {
   news.delete(key)
   if (answer.receipt) news.set(key, {key, code, title, takenAt, state: 'sent', receipt: answer.receipt})
   if (answer.signedOut) news.set(key, {key, state: 'signed-out'})
-  const after = (store) => (answer.receipt ? store.delete(key) : store.put({...matter, errors: answer.errors}))
-  if (answer.receipt || answer.errors) await inStore(after).catch(() => null)
+  if (answer.receipt) await inStore((store) => store.delete(key)).catch(() => null)
+  if (answer.errors) {
+    readable.set(key, {...matter, errors: answer.errors})
+    await save(readable.get(key)).catch(() => null)
+  }
   onItsWay.delete(key)
   return answer
 }
@@ -76,7 +123,13 @@ function send(matter) {
 
 /** Sends the stored matters in the order of their entry, so that they are numbered in that order. */
 async function sendAll() {
-  for (const matter of (await stored()).sort((a, b) => a.takenAt - b.takenAt)) {
+  for (const each of (await stored()).sort((a, b) => a.takenAt - b.takenAt)) {
+    const matter = each.fields ? each : await decrypt(each).catch((error) => error)
+    // A matter that was encrypted for another installation's key must not hold up the others.
+    if (matter?.name === 'OperationError') continue
+    if (matter === null) news.set(each.key, {key: each.key, state: 'signed-out'})
+    await draw()
+    if (!matter?.fields) return
     if (matter.errors || news.get(matter.key)?.receipt) continue
     const {receipt, errors} = await send(matter)
     await draw()
@@ -98,7 +151,8 @@ function lineOf(matter) {
   const state = errors ? 'refused' : (news.get(key)?.state ?? 'waiting')
   const line = box.querySelector('template').content.firstElementChild.cloneNode(true)
   const part = (name) => line.querySelector(`[data-${name}]`)
-  part('title').textContent = title
+  if (title) part('title').textContent = title
+  line.querySelector('details').hidden = !code
   part('code').textContent = code
   part('why').textContent = Object.values(errors ?? {}).join(' · ')
   const when = {dateStyle: 'medium', timeStyle: 'short', timeZone: 'Asia/Bangkok'}
@@ -141,8 +195,10 @@ function mend(matter) {
  * Stores and sends a matter from the form. Calls `done` with the server's errors, or with `isLost` if the matter could
  * be neither stored nor sent.
  */
-async function take({detail: {matter, done}}) {
-  const isKept = await inStore((store) => store.put(matter)).then(Boolean, () => false)
+async function take({detail: {matter: typed, done}}) {
+  const matter = {...typed, officer: readable.get(typed.key)?.officer ?? box.dataset.officer}
+  readable.set(matter.key, matter)
+  const isKept = await save(matter).then(Boolean, () => false)
   latest = matter.key
   const sending = send(matter)
   const late = new Promise((resolve) => isKept && setTimeout(resolve, 6000, {}))
@@ -186,9 +242,9 @@ async function begin() {
   // Service workers are available only over HTTPS.
   if (navigator.serviceWorker) prepare().catch(() => null)
   await draw()
+  await sendAll()
   const wanted = (await stored()).find(({key, errors}) => errors && location.hash === `#${key}`)
   if (wanted && document.querySelector('#entry')) mend(wanted)
-  await sendAll()
 }
 
 if (box) begin()

@@ -5,6 +5,7 @@ import {notFound} from '#lib'
 import {formatNumber} from '#thai'
 import {type Ctx, getPageViewerContext, pageHead, type Routes, show, translatorFor} from '#web'
 import {newMatterPath} from '../entry/entry.ts'
+import {buildOutboxViewModel} from '../entry/outbox.ts'
 import {findMatterTrackingUrl} from '../entry/receipt.page.ts'
 import {buildMatterListItem} from '../list/list.page.ts'
 import {matterListPath, noDistrictFilter} from '../list/list.ts'
@@ -31,7 +32,9 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
     lead: t('desk.lead', {count: sum('count')}),
     add: canEdit ? newMatterPath : null,
     opening: canEdit ? openMattersImportPath : null,
-    outbox: canEdit ? {entry: newMatterPath, follow: await findMatterTrackingUrl(ctx, deps)} : null,
+    outbox: canEdit
+      ? buildOutboxViewModel(deps.keys, ctx.state.caller.actor, await findMatterTrackingUrl(ctx, deps))
+      : null,
     tabs: centreTabs(ability, centreHomePath, t),
     cards: await buildCentreDashboardCards(deps.db, counts, getPageViewerContext(ctx, deps)),
     tiles: openMatterStates.map((state) => ({

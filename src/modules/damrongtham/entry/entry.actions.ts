@@ -23,6 +23,7 @@ import {backdateMatterClassification} from '../report/timeline.store.ts'
 import type {MatterCorrectionInput, MatterInput, NewMatterInput} from './entry.fields.ts'
 import {findMatterByIdempotencyKey, findMatterIdByReceiptHash, matterSubmissionWriter} from './entry.store.ts'
 import {buildPetitioner, calculateOfflineReceiptDate, parseDistrictSubdistrictKey, validatePetitioner} from './entry.ts'
+import {readOutboxOfficer} from './outbox.ts'
 
 type Keys = Pick<Deps, 'keys'>
 
@@ -125,6 +126,11 @@ export async function registerNewMatter(
   // transaction, so the receipt date is logged explicitly.
   await logBackdatedActionForAuditors(tx, deps, 'matter-received', {subjectId: matter.id, unitId}, receivedOn)
   await linkMatterToOuting(tx, matter, input)
+  const officer = readOutboxOfficer(keys, input.officer)
+  if (officer && officer !== tx.actor.name) {
+    const words = `ผู้รับเรื่อง: ${officer}\nผู้ส่งเรื่องเข้าระบบ: ${tx.actor.name}`
+    await addMatterNote(tx, deps, matter, {kind: 'note', words, onDay: receivedOn})
+  }
   return {matter, code}
 }
 

@@ -117,8 +117,10 @@ export const newMatterFields = {
   /**
    * Hidden fields for a matter that was entered on a phone while offline and uploaded later. `code` is the receipt code
    * that the petitioner was already given. `waited` is the number of seconds between entry and upload.
+   * `officer` is the encrypted name of the officer who typed it.
    */
   code: hiddenTextField,
+  officer: hiddenTextField,
   waited: field.hidden(optionalWholeNumber(0, 366 * 86_400).catch(null)),
 }
 export type NewMatterInput = Input<typeof newMatterFields>

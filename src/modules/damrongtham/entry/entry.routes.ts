@@ -31,9 +31,11 @@ import {
   formatDistrictSubdistrictKey,
   type MatterChoices,
   newMatterPath,
+  outboxKeyPath,
   parseDistrictSubdistrictKey,
   similarMattersPath,
 } from './entry.ts'
+import {buildOutboxViewModel, deriveOutboxEntryKey} from './outbox.ts'
 import {findMatterTrackingUrl, showMatterReceipt} from './receipt.page.ts'
 
 export function matterEntryRoutes(router: Routes, deps: Deps): void {
@@ -82,7 +84,7 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
         unfolded: shown.state.values !== null || Boolean(parseQueryParams(ctx).about),
         alikeAddress: similarMattersPath,
         mobileChannel: mobileChannelIn(await choices()) ?? '',
-        outbox: {entry: newMatterPath, follow: await findMatterTrackingUrl(ctx, deps)},
+        outbox: buildOutboxViewModel(deps.keys, ctx.state.caller.actor, await findMatterTrackingUrl(ctx, deps)),
       }
     },
     check: async (input, unitId, ctx) =>
@@ -124,6 +126,14 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     },
     respond(found, _, ctx) {
       ctx.body = found
+    },
+  })
+  deskForm('outboxKey', {
+    postTo: outboxKeyPath,
+    fields: {publicKey: partialTextField},
+    handle: async (_, {publicKey}) => deriveOutboxEntryKey(deps.keys, publicKey),
+    respond(key, _, ctx) {
+      ctx.body = {key}
     },
   })
 

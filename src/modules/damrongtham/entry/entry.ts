@@ -10,6 +10,7 @@ import type {MatterTable} from '../matter/tables.ts'
 
 export const newMatterPath = `${mattersPath}/new`
 export const similarMattersPath = `${mattersPath}/alike`
+export const outboxKeyPath = `${mattersPath}/outbox-key`
 
 export const petitionerIdentityFields = ['name', 'phone', 'address', 'email'] as const
 

@@ -1,3 +1,4 @@
+import {createECDH, hash} from 'node:crypto'
 import test from 'ava'
 import {newId} from '#lib'
 import {calculateOfflineReceiptDate} from '#modules/damrongtham/entry/entry.ts'
@@ -96,4 +97,29 @@ test('a correction keeps the former text, and a stale second tab gets a conflict
   t.regex(second.text, /ไฟถนนดับทั้งสาย[\s\S]*ข้อความของแท็บที่สอง/)
   t.regex((await page()).notes[0].words, /น้ำเซาะถนนขาด/)
   t.is((await officer.getJson('/damrongtham/matters?q=ถนนดับ&district=หนองสูง')).json().items.length, 1)
+})
+
+test('a matter that a colleague uploads names the officer who typed it, and a forged name is ignored', async (t) => {
+  const {officer, head, deps} = await setUpDamrongthamCentre(t)
+  const typedBy = (await officer.getJson(entry)).json().outbox.officer
+  const notes = () => deps.db.selectFrom('matterNote').select(['words', 'recordedByName']).execute()
+  t.is((await officer.postJson(entry, {...least, officer: typedBy})).status, 200)
+  t.is((await head.postJson(entry, {...least, officer: 'นายปลอม'})).status, 200)
+  t.deepEqual(await notes(), [])
+  await head.postJson(entry, {...least, officer: typedBy})
+  const received = deps.db.selectFrom('event').select('actor').where('type', '=', 'damrongtham.matter.received')
+  const [first, second] = await received.orderBy('id').execute()
+  const [note] = await notes()
+  t.is(note?.words, `ผู้รับเรื่อง: ${first?.actor}\nผู้ส่งเรื่องเข้าระบบ: ${second?.actor}`)
+})
+
+test('only a signed-in officer gets the key of a matter that waits on a device', async (t) => {
+  const {officer, nobody} = await setUpDamrongthamCentre(t)
+  const {publicKey, keyAddress} = (await officer.getJson(entry)).json().outbox
+  const device = createECDH('prime256v1')
+  const request = {publicKey: device.generateKeys('base64')}
+  const key = hash('sha256', device.computeSecret(publicKey, 'base64'), 'base64')
+  t.deepEqual((await officer.postJson(keyAddress, request)).json(), {key})
+  t.is((await nobody.postJson(keyAddress, request)).status, 401)
+  t.is((await officer.postJson(keyAddress, {publicKey: 'AAAA'})).status, 422)
 })

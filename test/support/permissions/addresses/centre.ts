@@ -20,6 +20,7 @@ export const centreRouteAccess: Record<string, RouteAccess> = {
   'GET /damrongtham/matters/new': keeps,
   'POST /damrongtham/matters/new': keeps,
   'POST /damrongtham/matters/alike': keeps,
+  'POST /damrongtham/matters/outbox-key': keeps,
   'POST /damrongtham/matters/:id/receipt': keeps,
   'GET /damrongtham/matters/:id/correction': keeps,
   'POST /damrongtham/matters/:id/correction': keeps,
