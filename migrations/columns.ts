@@ -181,8 +181,12 @@ export async function addColumn(db: AnyDatabase, table: string, label: string, i
   await raw(`alter table ${table} add column ${columnLine(onServer(db), label, it)}`).execute(db)
 }
 
-export async function allowNull(db: AnyDatabase, table: string, label: string, it: Column): Promise<void> {
-  const line = columnLine(onServer(db), label, {...it, nullable: true})
+export const allowNull = (db: AnyDatabase, table: string, label: string, it: Column): Promise<void> =>
+  widenColumn(db, table, label, it, {...it, nullable: true})
+
+/** Replaces a column's definition by one that accepts all of its values. */
+export async function widenColumn(db: AnyDatabase, table: string, label: string, it: Column, wider: Column) {
+  const line = columnLine(onServer(db), label, wider)
   if (onServer(db)) {
     const drops = (await separateChecks(db, table, label)).map((check) => `drop check ${check.name}, `)
     await raw(`alter table ${table} ${drops.join('')}modify ${line}`).execute(db)

@@ -189,6 +189,7 @@
 -- 0203-letters-to-each-agency
 -- 0204-generated-lines
 -- 0206-stated-pay-and-former-category
+-- 0205-ledger-descriptions
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -3319,27 +3320,6 @@ CREATE TABLE IF NOT EXISTS ledger (
 
 CREATE INDEX ledger_by_engagement on ledger (engagement_id, id);
 
-CREATE TABLE IF NOT EXISTS ledger_row (
-  ledger_id text not null check (length(ledger_id) = 26),
-  line integer not null check (typeof(line) in ('integer', 'null')),
-  place integer not null check (typeof(place) in ('integer', 'null')),
-  number text check (length(number) <= 255 and substr(number, -1) <> ' '),
-  day text check (day like '____-__-__'),
-  due_on text check (due_on like '____-__-__'),
-  party text check (length(party) <= 255 and substr(party, -1) <> ' '),
-  party_no integer check (typeof(party_no) in ('integer', 'null')),
-  reference text check (length(reference) <= 255 and substr(reference, -1) <> ' '),
-  account text check (length(account) <= 255 and substr(account, -1) <> ' '),
-  description text check (length(description) <= 255 and substr(description, -1) <> ' '),
-  office text check (length(office) <= 255 and substr(office, -1) <> ' '),
-  amount integer check (typeof(amount) in ('integer', 'null')),
-  opening integer check (typeof(opening) in ('integer', 'null')),
-  debit integer check (typeof(debit) in ('integer', 'null')),
-  credit integer check (typeof(credit) in ('integer', 'null')),
-  unread text, method text check (length(method) <= 255 and substr(method, -1) <> ' '), status text check (length(status) <= 255 and substr(status, -1) <> ' '), budget integer check (typeof(budget) in ('integer', 'null')), reference_price integer check (typeof(reference_price) in ('integer', 'null')), project_price integer check (typeof(project_price) in ('integer', 'null')),
-  primary key (ledger_id, line)
-) strict, without rowid;
-
 CREATE TABLE IF NOT EXISTS ledger_result (
   id text not null primary key check (length(id) = 26),
   ledger_id text not null check (length(ledger_id) = 26),
@@ -5973,3 +5953,24 @@ CREATE INDEX official_leave_by_cancellation on official_leave (cancel_from);
 CREATE INDEX official_by_entry on official (entered_on);
 
 CREATE INDEX official_holding_post on official (position_id, status, entered_on);
+
+CREATE TABLE IF NOT EXISTS ledger_row (
+  ledger_id text not null check (length(ledger_id) = 26),
+  line integer not null check (typeof(line) in ('integer', 'null')),
+  place integer not null check (typeof(place) in ('integer', 'null')),
+  number text check (length(number) <= 255 and substr(number, -1) <> ' '),
+  day text check (day like '____-__-__'),
+  due_on text check (due_on like '____-__-__'),
+  party text check (length(party) <= 255 and substr(party, -1) <> ' '),
+  party_no integer check (typeof(party_no) in ('integer', 'null')),
+  reference text check (length(reference) <= 255 and substr(reference, -1) <> ' '),
+  account text check (length(account) <= 255 and substr(account, -1) <> ' '),
+  description text check (substr(description, -1) <> ' '),
+  office text check (length(office) <= 255 and substr(office, -1) <> ' '),
+  amount integer check (typeof(amount) in ('integer', 'null')),
+  opening integer check (typeof(opening) in ('integer', 'null')),
+  debit integer check (typeof(debit) in ('integer', 'null')),
+  credit integer check (typeof(credit) in ('integer', 'null')),
+  unread text, method text check (length(method) <= 255 and substr(method, -1) <> ' '), status text check (length(status) <= 255 and substr(status, -1) <> ' '), budget integer check (typeof(budget) in ('integer', 'null')), reference_price integer check (typeof(reference_price) in ('integer', 'null')), project_price integer check (typeof(project_price) in ('integer', 'null')),
+  primary key (ledger_id, line)
+) strict, without rowid;

@@ -148,6 +148,7 @@ const dayFields: readonly LedgerImportField[] = ['day', 'enteredOn', 'announcedO
 const dayField = ({values, written}: Pick<TableRow<LedgerImportField>, 'values' | 'written'>): LedgerImportField =>
   (!values.contract && dayFields.find((field) => values[field] || !isBlankOrDash(cleanCell(written[field])))) || 'day'
 
+/** The longest name or code. A longer cell is unreadable, and is quoted up to this length. */
 const maxTextLength = 255
 const truncate = (text: string): string =>
   text.length > maxTextLength ? `${text.slice(0, maxTextLength - 1).toWellFormed()}…` : text
@@ -168,7 +169,11 @@ function rowMaker(
     const dated = dayField({values, written})
     for (const field of problems.map(({column}) => fieldOf.get(column)!))
       if (field === dated || !dayFields.includes(field)) leave(field)
-    const text = (field: LedgerImportField) => truncate(values[field] ?? '') || null
+    const text = (field: LedgerImportField, value = values[field] ?? '') => {
+      if (value.length <= maxTextLength) return value || null
+      unread = {...unread, [field]: truncate(value)}
+      return null
+    }
     const code = (field: LedgerImportField) =>
       scientificNotation.test(values[field] ?? '') ? leave(field) : text(field)
     const money = (field: LedgerImportField) => {
@@ -185,15 +190,15 @@ function rowMaker(
     const number = code('number')
     return {
       place,
-      number: number && values.book ? truncate(`${values.book}/${number}`) : number,
+      number: number && values.book ? text('number', `${values.book}/${number}`) : number,
       day: text(dated),
       dueOn: text('dueOn'),
       party: text('party'),
       partyNo: null,
       reference: code('reference'),
       account: code('account'),
-      description: text('description'),
-      office: values.subOffice ? formatBuyerName(values.subOffice, values.office) : text('office'),
+      description: values.description || null,
+      office: text('office', values.subOffice ? formatBuyerName(values.subOffice, values.office) : values.office),
       amount: balance('amount', 'closing'),
       opening: balance('opening', 'opening'),
       debit: money('debit'),
@@ -201,7 +206,7 @@ function rowMaker(
       ...(kind === 'contracts' && {
         method:
           values.method || values.methodGroup
-            ? truncate(pickProcurementMethodText(values.method, values.methodGroup, values.description))
+            ? text('method', pickProcurementMethodText(values.method, values.methodGroup, values.description))
             : null,
         status: text('status'),
         budget: money('budget'),
@@ -218,7 +223,7 @@ function rowMaker(
  * `กองคลัง` (finance division) occur in many municipalities.
  */
 const formatBuyerName = (subOffice: string, office = ''): string =>
-  truncate(subOffice.includes(office) ? subOffice : `${subOffice} ${office}`)
+  subOffice.includes(office) ? subOffice : `${subOffice} ${office}`
 
 /**
  * Splits an imported purchase into one ledger row per winning bidder, for files that list the winners and their prices
@@ -233,16 +238,19 @@ function splitRowByWinner(row: ParsedLedgerRow, {values, written}: TableRow<Ledg
     const contract = contracts[contracts.length > 1 ? at : 0]
     const amount = row.amount ?? award?.amount ?? null
     const day = row.day ?? contract?.day
+    const texts = {number: row.number ?? contract?.number ?? '', party: row.party ?? award?.party ?? ''}
+    const tooLong = Object.entries(texts).filter(([, text]) => text.length > maxTextLength)
     const unread = JSON.stringify({
+      ...Object.fromEntries(tooLong.map(([field, text]) => [field, truncate(text)])),
       ...readJson(row.unread ?? '{}'),
       ...(award && amount === null && {amount: truncate(cleanCell(written.award))}),
       ...(day === null && {day: truncate(cleanCell(written.contract))}),
     })
     return {
       ...row,
-      number: row.number ?? (truncate(contract?.number ?? '') || null),
+      number: (texts.number.length <= maxTextLength && texts.number) || null,
       day: day ?? null,
-      party: row.party ?? (truncate(award?.party ?? '') || null),
+      party: (texts.party.length <= maxTextLength && texts.party) || null,
       amount,
       unread: unread === '{}' ? null : unread,
     }

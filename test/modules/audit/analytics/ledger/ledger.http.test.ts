@@ -207,3 +207,18 @@ test.serial('a person is asked before the same ledger is imported twice, and a p
   t.regex(sameRows.text, /มีรายการเหมือนกับชุดนี้ทุกรายการ/)
   t.is((await tie(savedAgain.location ?? '', {...control, ...answerTo(sameRows)})).status, 303)
 })
+
+test.serial('a long description is stored whole, and a name that is too long is marked as unreadable', async (t) => {
+  const {deps, client, send} = await desk(t)
+  const description = `${'จ้างก่อสร้างถนนคอนกรีตเสริมเหล็ก'.repeat(20)} หมู่ที่ 7`
+  const {headings, rows} = payments(3)
+  const table = {
+    headings: [...headings, 'รายการ'],
+    rows: rows.map((row, at) => [...row.with(2, at === 2 ? 'ร้าน'.repeat(70) : 'ร้านริมโขง'), description]),
+  }
+  const path = await send(workbookWithLayouts(table))
+  const stored = await deps.db.selectFrom('ledgerRow').selectAll().orderBy('line').execute()
+  t.like(stored, [{description, party: 'ร้านริมโขง', unread: null}, {description}, {party: null, amount: 300}])
+  t.regex(stored[2]?.unread ?? '', /"party"/)
+  t.true((await client.get(path)).text.includes(description))
+})
