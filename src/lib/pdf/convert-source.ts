@@ -36,6 +36,24 @@ const replaceTicks = (xml: string): string =>
     return tick ? `<w:t>&#${tick.charCodeAt(0)};</w:t>` : symbol
   })
 
+const thaiDigitFont = '<w:rFonts w:ascii="TH SarabunIT" w:hAnsi="TH SarabunIT" w:cs="TH SarabunIT"/>'
+
+/**
+ * LibreOffice numbers a list with 1, 2, 3 where Word uses Thai digits. Such numbers are set in the substitute font that
+ * draws Thai digits for them (`convert-fonts.ts`).
+ * @throws where that font is not available, and for a list that is numbered in Thai words
+ */
+const drawThaiListNumbers = (xml: string): string =>
+  xml.replace(/<w:lvl\s(?:(?!<w:lvl\s).)*?<\/w:lvl>/gs, (level) => {
+    const format = /<w:numFmt w:val="(thaiNumbers|thaiCounting)"/.exec(level)?.[1]
+    if (!format) return level
+    if (format === 'thaiCounting' || process.platform !== 'linux') throw new Error('Thai list numbers')
+    const plain = level.replace(/<w:rFonts\s[^<>]*\/>|<w:rPr\s*\/>/g, '')
+    return plain.includes('<w:rPr>')
+      ? plain.replace('<w:rPr>', `$&${thaiDigitFont}`)
+      : plain.replace('</w:lvl>', `<w:rPr>${thaiDigitFont}</w:rPr>$&`)
+  })
+
 /**
  * Replaces the fields in slides, charts and shapes by their saved text. A slide number stays a field where the saved
  * text is only a placeholder, as on a master.
@@ -63,7 +81,7 @@ async function preparePackage(file: Buffer, extension: string): Promise<Buffer |
   function freeze(xml: string): string {
     if (extension === 'odt' || extension === 'ods') return freezeOpenDocument(xml)
     if (extension === 'xlsx') return freezeDrawingFields(freezeFormulas(xml, hasPlaceholders))
-    return freezeDrawingFields(extension === 'docx' ? replaceTicks(freezeWordFields(xml)) : xml)
+    return freezeDrawingFields(extension === 'docx' ? drawThaiListNumbers(replaceTicks(freezeWordFields(xml))) : xml)
   }
   for (const [name, xml] of texts) parts.set(name, Buffer.from(freeze(xml), 'latin1'))
   return zipParts(parts)

@@ -1,8 +1,14 @@
+import {CFB} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
 import {Document, Footer, FootnoteReferenceRun, Header, Packer, PageBreak, PageNumber, Paragraph, TextRun} from 'docx'
 import {convertToPdf} from '#lib/pdf'
 import {buildOdfFile, editZipParts, odfXml} from '../../support/formats/linked-files.ts'
-import {buildOneColumnWorkbook, saveWithLibreOffice, slidesXml} from '../../support/formats/office.ts'
+import {
+  buildOneColumnWorkbook,
+  buildWordFileWithTrackedChange,
+  saveWithLibreOffice,
+  slidesXml,
+} from '../../support/formats/office.ts'
 import {extractPdfPages} from '../../support/formats/pdf.ts'
 import {testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {tempFolder} from '../../support/system/folder.ts'
@@ -228,4 +234,35 @@ withLibreOffice('a date on a slide keeps its saved text; a .ppt file saves none,
     .replace('draw:style-name="First"', '$& presentation:use-date-time-name="d"')
   t.is(await print(t, saveWithLibreOffice(folder, withDate, 'fodp', 'ppt'), 'ppt'), 'unfaithful')
   t.is(await print(t, saveWithLibreOffice(folder, slidesXml, 'fodp', 'ppt'), 'ppt'), 'First Last')
+})
+
+function buildNumberedList(format: 'decimal' | 'thaiNumbers' | 'thaiCounting'): Promise<Buffer> {
+  const numbering = {config: [{reference: 'list', levels: [{level: 0, format, text: '%1.', start: 77}]}]}
+  const children = ['first', 'second'].map((text) => new Paragraph({text, numbering: {reference: 'list', level: 0}}))
+  return Packer.toBuffer(new Document({numbering, sections: [{children}]}))
+}
+
+withLibreOffice('a list in Thai digits is drawn in Thai digits, and one in Thai words gets no pages', async (t) => {
+  t.timeout(480_000)
+  async function drawsThaiDigits(format: Parameters<typeof buildNumberedList>[0]) {
+    const pdf = await convertToPdf('soffice', await buildNumberedList(format), 'docx')
+    return typeof pdf === 'string' ? pdf : Buffer.from(pdf).includes('MukdaTh')
+  }
+  t.is(await drawsThaiDigits('thaiNumbers'), process.platform === 'linux' || 'unfaithful')
+  t.is(await drawsThaiDigits('thaiCounting'), 'unfaithful')
+  t.false(await drawsThaiDigits('decimal'))
+})
+
+withLibreOffice('a .doc file with tracked changes or Thai list numbers gets no pages', async (t) => {
+  t.timeout(480_000)
+  const folder = tempFolder(t)
+  const tracked = saveWithLibreOffice(folder, await buildWordFileWithTrackedChange(), 'docx', 'doc')
+  t.is(await print(t, tracked, 'doc'), 'unfaithful')
+  const list = saveWithLibreOffice(folder, await buildNumberedList('decimal'), 'docx', 'doc')
+  t.regex(await print(t, list, 'doc'), /^77\. ?first .*second/)
+  // LibreOffice cannot write the format, so it is set in the level that starts at 77.
+  const table = Buffer.from(CFB.find(CFB.read(list, {type: 'buffer'}), '1Table').content)
+  const levelAt = table.indexOf('4d00000000', 0, 'hex')
+  list[list.indexOf(table.subarray(levelAt, levelAt + 8)) + 4] = 0x36
+  t.is(await print(t, list, 'doc'), 'unfaithful')
 })

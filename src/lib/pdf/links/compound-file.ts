@@ -2,6 +2,7 @@
 // [MS-DOC], [MS-XLS] and [MS-PPT].
 import {createRequire} from 'node:module'
 import {freezeWordFieldTable, freezeWorkbookRecords, hasCurrentDate} from '../saved-values/old-office.ts'
+import {hasThaiListNumbers, hasTrackedChanges} from '../saved-values/word-97.ts'
 import {hasZlibHeader, removeDrawingLinks} from './drawing-records.ts'
 import {LinkedContentError} from './linked-content.ts'
 
@@ -66,6 +67,7 @@ function removeWordLinks(document: Buffer, streams: Streams): void {
     if (count > 0) freezeWordFieldTable(table.subarray(start, start + 2 * count), repeatedFieldTables.includes(offset))
   }
   rejectPictureFileNames(streams.get('data') ?? document)
+  if (hasTrackedChanges(document, table) || hasThaiListNumbers(document, table)) throw new Error('not printed as saved')
 }
 
 /**
