@@ -1,4 +1,5 @@
 import test from 'ava'
+import {extractPdfPages} from '../support/formats/pdf.ts'
 import {setUpMeetingWithEnclosures} from '../support/modules/committee/packs.ts'
 import {firefoxPath, launchFirefox} from '../support/system/firefox.ts'
 
@@ -32,5 +33,16 @@ testIfFirefoxInstalled('in Firefox, a member reads an enclosure and takes notes,
 
   await open(secretary, `${meeting}/print`)
   await waitForText('.print-warning', 'เบราว์เซอร์นี้ไม่พิมพ์เลขหน้า')
+  const mark = '<p class="secrecy" data-label="ลับมาก"><strong>ลับมาก</strong></p>'
+  const sheet = mark + '<p class="paper-text">line</p>'.repeat(80) + mark
+  await page.evaluate(`document.querySelector('.sheet').innerHTML = ${JSON.stringify(sheet)}`)
+  const pdf = await page.pdf({format: 'A4'})
+  const pages = await extractPdfPages(new Uint8Array(pdf))
+  t.true(pages.length > 2)
+  t.deepEqual(
+    pages.map((text) => text.match(/มาก/g)?.length),
+    pages.map(() => 2),
+  )
+  t.is(pages.join('').match(/line/g)?.length, 80)
   t.deepEqual(errors, [])
 })
