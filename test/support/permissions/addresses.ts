@@ -967,6 +967,7 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /health/restore': administers,
   'POST /health/restore': administers,
   'GET /personnel/officials': 'everybody',
+  'POST /personnel/officials/search': 'everybody',
   'GET /registers': readsRegisters,
   'POST /registers': keepsRegisters,
   'GET /registers/new': keepsRegisters,

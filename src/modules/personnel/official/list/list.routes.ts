@@ -44,6 +44,7 @@ import {
   parseOfficialListFilter,
   resolveOfficialScope,
 } from './list.ts'
+import {officialSearchRoutes} from './search.routes.ts'
 
 const toOptions = (values: readonly string[]) => values.map((value) => ({value, label: value}))
 
@@ -111,6 +112,7 @@ export function officialRoutes(router: Routes, deps: Deps): void {
     page: (ctx) => pageOf(ctx, deps),
     filters: (ctx) => filtersOf(ctx, deps),
   })
+  officialSearchRoutes(router, deps)
   router.get(ownPersonnelFilePath, (ctx) => {
     const {officialId} = ctx.state.caller.actor
     if (officialId === null) throw notFound()

@@ -2,9 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import {loadRecordEvents, type Role} from '#core'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
+import {formatNationalId} from '#thai'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
+import {fakeNationalId} from '../../../../support/modules/personnel/personnel-file.ts'
 import {seedTestUnits} from '../../../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../../../support/people.ts'
 
@@ -175,4 +177,17 @@ test('the menu has no link to the officials list for a user who can see only the
   const official = await sign([], undefined, ids[0])
   t.false((await official.get('/account')).text.includes('href="/personnel/officials"'))
   t.is((await official.getJson('/personnel/officials')).json().items.length, 1)
+})
+
+test('a posted search opens the file of a national ID without putting the ID into an address', async (t) => {
+  const {deps, named, sign} = await register(t)
+  const nationalId = fakeNationalId(7007)
+  const id = await insertTestOfficial(deps, named(treasury).id, {nationalId})
+  const [head, clerk] = [await sign(['hr-head'], province), await sign(['agency-hr-clerk'], health)]
+  const search = async (who: typeof head, q: string) =>
+    decodeURI((await who.post('/personnel/officials/search', {q, status: 'all'})).location ?? '')
+  t.is(await search(head, formatNationalId(nationalId)), `/personnel/officials/${id}`)
+  t.is(await search(head, nationalId.slice(0, 12)), '/personnel/officials')
+  t.is(await search(clerk, nationalId), '/personnel/officials')
+  t.is(await search(head, 'กมล'), '/personnel/officials?q=กมล&status=all')
 })
