@@ -4,12 +4,7 @@ import {allTokensPath} from '#services/api'
 import {scheduleJob} from '#services/jobs'
 import {formGroup, type Routes} from '#web'
 import {backupJobName, backupSubject, keyFileCopiedEventType} from './backup.store.ts'
-import {
-  findUnreviewedRestore,
-  markRestoreReviewed,
-  requireUnreviewedRestore,
-  restoreReviewPath,
-} from './restore-review.ts'
+import {findUnreviewedRestore, markRestoreReviewed, restoreReviewPath} from './restore-review.ts'
 
 /**
  * Registers the actions of the system status page that start a backup and confirm that the key file was copied, and
@@ -41,7 +36,7 @@ export function backupRoutes(router: Routes, deps: Deps): void {
   })
   form('review', {
     path: restoreReviewPath,
-    requireOpen: () => requireUnreviewedRestore(deps.db),
+    elsewhere: async () => ((await findUnreviewedRestore(deps.db)) ? null : '/health'),
     async page(_, t) {
       const restore = await findUnreviewedRestore(deps.db)
       const items = [

@@ -22,7 +22,7 @@ export async function findUnreviewedRestore(
 }
 
 /** @throws Refusal conflict if no restore awaits its review */
-export async function requireUnreviewedRestore(db: Reader, eventType = reviewedEventType) {
+async function requireUnreviewedRestore(db: Reader, eventType: string) {
   const restore = await findUnreviewedRestore(db, eventType)
   if (!restore) throw conflict('backup.problem.nothingToReview')
   return restore

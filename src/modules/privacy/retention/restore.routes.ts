@@ -1,7 +1,7 @@
 // The data protection officer's review after a restore.
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {findUnreviewedRestore, recordRestoreReview, requireUnreviewedRestore} from '#services/backup'
+import {findUnreviewedRestore, recordRestoreReview} from '#services/backup'
 import {formGroup, type Routes} from '#web'
 import {acquireRetentionLock} from './disposal.actions.ts'
 import {
@@ -25,7 +25,7 @@ export function disposalsAfterRestoreRoutes(router: Routes, deps: Deps): void {
   })
   form('restored', {
     path: disposalsAfterRestorePath,
-    requireOpen: () => requireUnreviewedRestore(deps.db, disposalsRepeatedEventType),
+    elsewhere: async () => ((await findUnreviewedRestore(deps.db, disposalsRepeatedEventType)) ? null : disposalsPath),
     async page(_, t) {
       const restore = await findUnreviewedRestore(deps.db, disposalsRepeatedEventType)
       const title = restore && t('backup.restoredAsOf', {madeAt: restore.backedUpAt})
