@@ -188,8 +188,8 @@
 -- 0202-public-copies
 -- 0203-letters-to-each-agency
 -- 0204-generated-lines
--- 0206-stated-pay-and-former-category
 -- 0205-ledger-descriptions
+-- 0206-stated-pay-and-former-category
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
