@@ -62,7 +62,7 @@ test('no message is empty or ends in a space', (t) => {
  * exempt, because they quote identifiers.
  */
 const names = new Set(
-  `Excel LibreOffice Writer Calc Impress Draw Linux Windows Word Office CSV JSON XML ZIP Unicode UTF PDF QR IP MB GB JPG PNG Node js GET POST English CIA CGIA TH Sarabun PUBLIC
+  `Excel PowerPoint LibreOffice Writer Calc Impress Draw Linux Windows Word Office CSV JSON XML ZIP Unicode UTF PDF QR IP MB GB JPG PNG Node js GET POST English CIA CGIA TH Sarabun PUBLIC
   Google Calendar URL Outlook iPhone iPad Android LINE Safari iOS Chrome Edge Firefox
   SHA New GFMIS Thai e GP ITA OIT IIT EIT PMQA No Gift Policy DPIS SEIS systemd ReadWritePaths`.split(/\s+/),
 )

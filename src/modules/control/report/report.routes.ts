@@ -7,7 +7,6 @@ import {createSignerSuggestions} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
   type Ctx,
-  callout,
   correctionReason,
   createRecordByIdLoader,
   field,
@@ -107,7 +106,7 @@ function buildUnappliedChangesNotice(report: ReportToMerge, t: Translate) {
       href: assessmentPath(assessmentId),
     }
   })
-  return items.length > 0 ? {...callout('attention', t('control.quotation.title')), items} : null
+  return items.length > 0 ? {tone: 'attention', title: t('control.quotation.title'), text: null, items} : null
 }
 
 export const reportRoutes: PageRouteRegistrar = (router, deps) => {

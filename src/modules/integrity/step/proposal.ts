@@ -145,7 +145,7 @@ async function listSigningObstacles(at: DocketStepContext, row: DocketStepTable,
  * complainant's name corrected. The document may also use a default wording from another case.
  */
 async function listDisclosures(at: DocketStepContext, kind: StepKind, row: DocketStepTable): Promise<Message[]> {
-  const answers = readJson<Record<string, unknown>>(row.typed ?? '{}')
+  const answers = readJson<Record<string, string | string[]>>(row.typed ?? '{}')
   const paper = parseStoredStepDocument(row)
   const shipped = row.paper ? collectDocumentTexts(restoreDefaultWording(row.paper)) : []
   const isHanded = kind.handed === true || (row.kind === 'grounds-decided' && paper?.form === 'order')
@@ -154,7 +154,7 @@ async function listDisclosures(at: DocketStepContext, kind: StepKind, row: Docke
   const [witness] = validateWitnessAnonymity(at, {...selectTextsForAccused(kind, answers), wording}, true)
   if (witness) return [witness.message]
   const head = Object.values(await loadStepLetterChanges(at.db, row.id))
-  const outgoing = await restoreOutgoingTexts(kind, at, readJson(row.typed ?? '{}'), paper ?? null)
+  const outgoing = await restoreOutgoingTexts(kind, at, answers, paper ?? null)
   const texts = {...outgoing.texts, wording: [wording, ...head].join('|')}
   const detect = await createSecretComplainantDetector(at)
   return detect({...outgoing, texts})

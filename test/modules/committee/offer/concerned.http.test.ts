@@ -226,6 +226,19 @@ test('a member is kept out of a finding’s item once the finding names him as r
   t.is(await read(), 404)
 })
 
+test('a finding’s item follows the finding’s recommendation', async (t) => {
+  const office = await setUpAuditedAgency(t, {today: '2027-01-15'})
+  const {deps, auditor} = office
+  const id = await office.issued()
+  await offerToCommittee(t, deps, office.id('จังหวัดมุกดาหาร'), auditor.client, {subject: 'Finding', ids: id})
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await tx.db.updateTable('finding').set({recommendation: 'ให้คืนเงิน'}).where('id', '=', id).execute()
+    tx.record({type: 'audit.finding.corrected', subject: 'Finding', subjectId: id})
+  })
+  const item = deps.db.selectFrom('agendaItem').select('background').where('sourceId', '=', id)
+  t.regex((await item.executeTakeFirstOrThrow()).background ?? '', /ข้อเสนอแนะ: ให้คืนเงิน$/)
+})
+
 for (const isJoined of [false, true])
   test(`a member is kept out of a matter’s item once ${isJoined ? 'a joined' : 'the'} matter concerns him`, async (t) => {
     const {deps, province, officer, matter} = await setUpDamrongthamCentre(t)
