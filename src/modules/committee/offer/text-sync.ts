@@ -13,9 +13,15 @@ type AgendaProposalTexts = Pick<AgendaProposal, 'title' | 'background' | 'propos
 const replaceText = (text: string | null, before: string | null, after: string | null) =>
   text && before && after ? text.replace(before, () => after) : text
 
+/** If the secretary has reworded the offered facts, her text stays, and the changed facts are added below it. */
+const followFacts = (text: string | null, before: string | null, after: string | null) =>
+  text && before && after && before !== after && !text.includes(before)
+    ? `${text}\n\nข้อมูลล่าสุด: ${after}`
+    : replaceText(text, before, after)
+
 const followTexts = (item: AgendaProposalTexts, before: AgendaProposalTexts, after: AgendaProposalTexts) => ({
   title: item.title === before.title ? after.title : item.title,
-  background: replaceText(item.background, before.background, after.background),
+  background: followFacts(item.background, before.background, after.background),
   proposal: replaceText(item.proposal, before.proposal, after.proposal),
 })
 

@@ -145,7 +145,7 @@ async function listSigningObstacles(at: DocketStepContext, row: DocketStepTable,
  * complainant's name corrected. The document may also use a default wording from another case.
  */
 async function listDisclosures(at: DocketStepContext, kind: StepKind, row: DocketStepTable): Promise<Message[]> {
-  const answers = readJson<Record<string, string | string[]>>(row.typed ?? '{}')
+  const answers = readJson<Record<string, unknown>>(row.typed ?? '{}') as Record<string, string | string[]>
   const paper = parseStoredStepDocument(row)
   const shipped = row.paper ? collectDocumentTexts(restoreDefaultWording(row.paper)) : []
   const isHanded = kind.handed === true || (row.kind === 'grounds-decided' && paper?.form === 'order')

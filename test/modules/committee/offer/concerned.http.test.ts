@@ -226,7 +226,7 @@ test('a member is kept out of a finding’s item once the finding names him as r
   t.is(await read(), 404)
 })
 
-test('a finding’s item follows the finding’s recommendation', async (t) => {
+test('a finding’s item follows the finding’s recommendation and withdrawal', async (t) => {
   const office = await setUpAuditedAgency(t, {today: '2027-01-15'})
   const {deps, auditor} = office
   const id = await office.issued()
@@ -237,6 +237,11 @@ test('a finding’s item follows the finding’s recommendation', async (t) => {
   })
   const item = deps.db.selectFrom('agendaItem').select('background').where('sourceId', '=', id)
   t.regex((await item.executeTakeFirstOrThrow()).background ?? '', /ข้อเสนอแนะ: ให้คืนเงิน$/)
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await tx.db.updateTable('finding').set({state: 'withdrawn'}).where('id', '=', id).execute()
+    tx.record({type: 'audit.finding.corrected', subject: 'Finding', subjectId: id})
+  })
+  t.like(await item.select('state').execute(), [{state: 'withdrawn'}])
 })
 
 for (const isJoined of [false, true])
@@ -291,4 +296,16 @@ test('a draft order that is discarded leaves the secretary’s queue or the agen
     await postAcceptedForm(t, hr, `${order}/discard`, {reason: 'ไม่ออกคำสั่ง', version: String(version)})
     t.deepEqual(await query.execute(), [{state: 'withdrawn'}])
   }
+})
+
+test('an item that the secretary has reworded keeps her text, and states the order’s latest facts below it', async (t) => {
+  const {deps, add, remove, place} = await offerOrder(t)
+  await place()
+  await deps.db.updateTable('agendaItem').set({background: 'เลื่อนให้หนึ่งราย'}).execute()
+  const item = deps.db.selectFrom('agendaItem').select('background').where('sourceId', 'is not', null)
+  const background = async () => (await item.executeTakeFirstOrThrow()).background ?? ''
+  await add()
+  t.regex(await background(), /^เลื่อนให้หนึ่งราย\n\nข้อมูลล่าสุด: [^\n]*จำนวน 2 ราย[^\n]*$/)
+  await remove()
+  t.regex(await background(), /^เลื่อนให้หนึ่งราย\n\nข้อมูลล่าสุด: [^\n]*จำนวน 1 ราย[^\n]*$/)
 })

@@ -157,7 +157,8 @@ export function officialsPage(
     pages: earlier || later,
     export: can.exported > 0 ? exportOf(query, filter.text === '' && moment === null ? can.exported : null, t) : null,
     can: {create: can.create, count: can.count},
-    empty: rows.length > 0 ? null : emptyOf(listActiveOfficialFilters(filter).length + details.length > 0, can, t),
+    empty:
+      rows.length > 0 ? null : buildEmptyState(listActiveOfficialFilters(filter).length + details.length > 0, can, t),
   }
 }
 
@@ -196,7 +197,7 @@ function describeList(
   return t('personnel.official.list.sentence', {who, where, count: count ?? 0})
 }
 
-function emptyOf(isNarrowed: boolean, can: Can, t: Translate) {
+export function buildEmptyState(isNarrowed: boolean, can: Can, t: Translate) {
   if (isNarrowed)
     return {
       why: t('personnel.official.list.noneFound'),

@@ -28,7 +28,7 @@ import {listFutureEntrants} from '../staff.store.ts'
 import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../study-leave.store.ts'
 import {prepareStaffListColumnsAndFilters} from './list.details.ts'
 import {officialExportFormats, officialsSheet} from './list.export.ts'
-import {listActiveOfficialFilters, officialsPage} from './list.page.ts'
+import {buildEmptyState, listActiveOfficialFilters, officialsPage} from './list.page.ts'
 import {
   countExportableOfficials,
   listMovedOutNotes,
@@ -191,6 +191,8 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const page = officialsPage({...read, asked: params}, can, t, details)
   return list.complete({
     ...page,
+    // `list.rows` is set if the list is sorted, counted or narrowed by its columns.
+    ...(list.rows?.length === 0 && {empty: buildEmptyState(true, can, t)}),
     items: page.items.map((item, index) => ({...item, cells: detailed?.cells[index] ?? []})),
     chips: [...page.chips, ...(detailed?.chips ?? [])],
     ...(detailed?.workbook && {export: [{label: t('personnel.official.export.shown'), href: detailed.workbook}]}),

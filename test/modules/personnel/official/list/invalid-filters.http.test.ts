@@ -57,7 +57,7 @@ test('a page that refuses a filter offers no export, which would leave that filt
   const exportLink = /href="[^"]*\.(xlsx|csv)/
   for (const name of ['to.retiresOn', 'asOf', 'knownOn']) {
     t.regex(
-      (await hr.get(`${staff}?${name}=${name === 'to.retiresOn' ? '30/9/2570' : '15/1/2570'}`)).text,
+      (await hr.get(`${staff}?${name}=${name === 'to.retiresOn' ? '1/10/2570' : '15/1/2570'}`)).text,
       exportLink,
       name,
     )
@@ -65,4 +65,10 @@ test('a page that refuses a filter offers no export, which would leave that filt
     t.notRegex(text, exportLink, name)
     t.regex(text, /class="empty-why">ระบบไม่แสดงรายการ/, name)
   }
+})
+
+test('a date range that selects nobody is not reported as an empty register', async (t) => {
+  const {hr} = await setUp(t)
+  const emptyOf = async (query: string) => (await hr.getJson(`${staff}?${query}`)).json().empty
+  t.deepEqual(await emptyOf('to.retiresOn=30/9/2560'), await emptyOf('q=ไม่มีชื่อนี้'))
 })

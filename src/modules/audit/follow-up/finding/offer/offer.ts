@@ -1,6 +1,6 @@
 // Proposes findings as agenda items for a committee to follow up. The committee sees only what was issued to the
 // agency, and no working papers.
-import {canSome} from '#core'
+import {canSome, rowById} from '#core'
 import type {AgendaProposalKind} from '#services/agenda-offers'
 import {formatDay} from '#thai'
 import {listFindingsForAgenda, selectFindingOwner} from './offer.store.ts'
@@ -24,6 +24,7 @@ export const findingAgendaProposals: AgendaProposalKind = {
       secret: false,
     }))
   },
+  isAbandoned: async (db, id) => (await rowById(db, 'finding', id))?.state === 'withdrawn',
   async concerned(db, id) {
     const owner = (await selectFindingOwner(db, id))?.owner ?? null
     return owner === null ? [] : [{officialId: null, name: owner}]
