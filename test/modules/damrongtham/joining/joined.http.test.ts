@@ -7,17 +7,18 @@ const bun = {petitionerKind: 'person', name: 'นายบุญมา แสง
 const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน'}
 const progress = (text: string) => ({what: 'progress', way: 'page', words: text})
 
-/** Sets up two neighbours with one matter each. The first matter has been triaged. */
-async function neighbours(t: ExecutionContext) {
+/** Sets up two neighbours with one matter each. The first matter has been triaged, after any second copy of it. */
+async function neighbours(t: ExecutionContext, isSentTwice = false) {
   const links = await setUpReferralOffice(t)
   const office = {...links, ...(await setUpPetitionPortals(t, links))}
   const a = await office.send(kham)
   const b = await office.send(bun)
+  const again = isSentTwice ? await office.send(kham) : a
   await office.take(a, 'sorting', ours)
   const join = () => office.take(a, 'joining', {numbers: b.reference})
   const read = async ({code}: {code: string}): Promise<string[]> =>
     (await office.follow(code)).told.map(({words: text}: {words: string}) => text)
-  return {...office, a, b, join, read}
+  return {...office, a, again, b, join, read}
 }
 
 test('the petitioner of a merged matter sees no earlier notifications, and no other petitioner’s name or house number', async (t) => {
@@ -98,8 +99,7 @@ test('a withdrawal by a merged petitioner closes only their own matter', async (
 })
 
 test('when the main petition of a merged group is withdrawn, the next petition replaces it and the referral to the agency continues', async (t) => {
-  const {a, b, join, send, take, follow, rowOf, head, officer, district, linkAt} = await neighbours(t)
-  const again = await send(kham)
+  const {a, again, b, join, send, take, follow, rowOf, head, officer, district, linkAt} = await neighbours(t, true)
   const c = await send({...bun, name: 'นายสาม ที่สาม'})
   await join()
   await take(a, 'joining', {numbers: c.reference})

@@ -16,7 +16,7 @@ async function withPhoto(t: ExecutionContext, entry: Partial<NewMatter> = {}) {
   const smtp = await startTestMailServer(t, office.deps)
   const matter = await office.sorted(entry)
   async function attach(name: string, bytes: Uint8Array, to = matter): Promise<string> {
-    await office.officer.upload(`${to.address}/noting`, {words: name}, {field: 'files', name, bytes})
+    await office.officer.upload(`${to.address}/noting`, {words: 'ภาพประกอบ'}, {field: 'files', name, bytes})
     return (await to.page()).notes[0].files[0].id
   }
   const chosen = {fileIds: await attach('สะพานของบัวลา.jpg', buildJpegWithMetadata()), filesChecked: 'yes'}

@@ -69,7 +69,7 @@ test('the printed record as of a date shows only what was true on that date', as
   const {text} = await hr.get(`${path}?asOf=2027-01-09`)
   t.notRegex(text, /26,000|4521/)
   t.regex(text, /9 มกราคม พ\.ศ\. 2570/)
-  t.is((await hr.get(`${path}?asOf=31 เม.ย. 2570`)).status, 200)
+  t.is((await hr.get(`${path}?asOf=31 เม.ย. 2570`)).status, 422)
 })
 
 test('the number of a secret order is shown only to users who may read orders', async (t) => {

@@ -40,6 +40,7 @@ const plain = ({status, text, headers}: TestResponse): string =>
     .replace(/[0-9A-HJKMNP-TV-Z]{26,}/g, 'ID')
     .replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'REQUEST')
     .replace(/"ticket":"[^"]+/, 'TICKET')
+    .replace(/"officer":"[^"]+/, 'ENCRYPTED OFFICER')
     .replace(/"lastSeenAt":"[^"]+/g, 'SEEN')
 
 function difference(one: string, other: string): string {

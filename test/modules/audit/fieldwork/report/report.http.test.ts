@@ -113,11 +113,9 @@ test('an auditee sees the governor’s orders only after they are signed, and ne
   t.deepEqual(await seen(), [])
   await postAndAssertAccepted(t, governor, `${paper}/signature`, {...instructionDecisionInput, words: 'เร่งภายในเดือนนี้'})
   t.deepEqual(await seen(), ['ให้เรียกเงินคืน'])
-  for (const [who, page] of [
-    [head, `/audits/${engagementId}`],
-    [auditor, report],
-  ] as const)
-    t.regex((await who.client.get(page)).text, /เร่งภายในเดือนนี้/)
+  // The governor's comment may be about either agency.
+  t.notRegex((await head.client.get(`/audits/${engagementId}`)).text, /เร่งภายในเดือนนี้/)
+  t.regex((await auditor.client.get(report)).text, /เร่งภายในเดือนนี้/)
 })
 
 test('when the governor only acknowledges an audit report, none of its proposed orders is issued, and the audit moves to follow-up', async (t) => {
