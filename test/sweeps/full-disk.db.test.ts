@@ -20,6 +20,8 @@ const loggedReads = [
   /^\/personnel\/officials\/:id/,
   /^\/audit\/auditors\/:id\/kin/,
   /^\/duties\/privacy\/requests\/:id\/copy/,
+  // A pack with confidential items is a numbered copy.
+  /^\/meetings\/:id\/pack$/,
 ]
 
 onceOf(test)('on a full disk every page opens, except those whose reading must be logged', async (t) => {

@@ -19,7 +19,9 @@ const bookkeeping: Record<string, RegExp> = {
   'a link to the office’s own pages': /href="\/(trail|settings\/holidays|jobs|compliance)\b/,
 }
 
-const listBookkeeping = (html: string) => Object.keys(bookkeeping).filter((name) => bookkeeping[name]?.test(html))
+/** Leaves out the page's head, which holds messages for scripts. */
+const listBookkeeping = (html: string) =>
+  Object.keys(bookkeeping).filter((name) => bookkeeping[name]?.test(html.slice(html.indexOf('</head>'))))
 
 onceOf(test)(
   'no page that a committee member can reach shows bookkeeping, which the secretary still sees',

@@ -42,10 +42,11 @@ async function readClosedYear(deps: Deps, clientOf: ClientOf): Promise<Map<strin
   const {db} = deps
   const read = new Map<string, string[]>()
   for (const [route, {reader, ids, queries, today}] of Object.entries(periodReports)) {
-    const paths = ids ? (await ids(db)).map((id) => route.replace(/:\w+/, id)) : [route]
-    if (paths.length === 0) throw new Error(`the example has no record for ${route}`)
-    for (const path of paths)
-      for (const query of (await queries?.(db)) ?? [`year=${closedYear}`]) {
+    const recordIds = ids ? await ids(db) : [undefined]
+    if (recordIds.length === 0) throw new Error(`the example has no record for ${route}`)
+    for (const id of recordIds)
+      for (const query of (await queries?.(db, id)) ?? [`year=${closedYear}`]) {
+        const path = id ? route.replace(/:\w+/, id) : route
         const lines = await readReportLines(await clientOf(reader), `${path}?${query}`)
         read.set(`${path}?${query}`, today ? lines.map(today.omit) : lines)
       }

@@ -8,7 +8,7 @@ const closedYearEnd = '2027-09-30'
 export type PeriodReport = {
   reader: string
   /** The query strings to try. The default asks for the closed year. */
-  queries?: (db: Reader) => Promise<string[]> | string[]
+  queries?: (db: Reader, id?: string) => Promise<string[]> | string[]
   /** The values of the route's first parameter. */
   ids?: (db: Reader) => Promise<string[]> | string[]
   /** The part of the report that is about today on purpose. `omit` removes it from a line. */
@@ -95,11 +95,16 @@ export const periodReports: Record<string, PeriodReport> = {
   '/personnel/leave/totals/:half': {...hr, ids: () => ['2026-04-01', '2026-10-01'], queries: provinceAndTreasury},
 
   '/personnel/salary-rounds': hr,
-  ...all(
-    {...hr, ids: orderedSalaryRounds},
-    '/personnel/salary-rounds/:id/letters/print',
-    '/personnel/salary-rounds/:id/publication/print',
-  ),
+  '/personnel/salary-rounds/:id/letters/print': {
+    ...hr,
+    ids: orderedSalaryRounds,
+    // The letters of a whole round come in parts, in the order of today's names.
+    queries: async (db, roundId = '') =>
+      (await db.selectFrom('salaryPool').select('id').where('roundId', '=', roundId).execute()).map(
+        ({id}) => `pool=${id}`,
+      ),
+  },
+  '/personnel/salary-rounds/:id/publication/print': {...hr, ids: orderedSalaryRounds},
   ...all(
     {
       ...hr,
@@ -286,8 +291,9 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /agreements/renewal /appraisal/waiting/signed /audit/findings/from-results /audit/plans/(carry-over|draft)
     /audit/quality/external-assessments/received-report /audit/risk/(basis|carry|conclusion|correction|grid)
     /audit/sampling/(bound|size) /audit/universe/duties /damrongtham/outside/columns /damrongtham/reports/sending
-    /duties/measures/result /duties/privacy/requests/(objection|own) /personnel/leave/count
-    /personnel/leave/totals/:half/statement /personnel/lists/choice /personnel/positions/from-officials`),
+    /duties/measures/result /duties/privacy/(requests/objection|requests/own|restore) /personnel/leave/count
+    /personnel/leave/totals/:half/statement /personnel/lists/choice /personnel/positions/from-officials
+    /personnel/salary-rounds/:id/letters/parts`),
   'The running of the program, which counts no people or offices.': anyOf(`
     /(accounts?|api|help|settings|health|jobs|files|seals|sign-on|search|tables|line|start|documents|traffic)(/.*)?`),
   'It leads to an address that is read here.': anyOf('/personnel/lists /personnel/officials/own'),

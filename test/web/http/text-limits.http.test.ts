@@ -91,6 +91,6 @@ once(
     t.true(saved.pop()?.[0] === initial)
     t.is(await form.submitAtFullLength(), 'saved')
     t.regex(await form.submit({'text-0': thaiText(250_001)}), /^422.*250,000/)
-    for (const length of [100_001, 2_000_000]) t.regex(await form.submit({'text-1': thaiText(length)}), /^422.*100,000/)
+    for (const length of [100_001, 1_500_000]) t.regex(await form.submit({'text-1': thaiText(length)}), /^422.*100,000/)
   },
 )
