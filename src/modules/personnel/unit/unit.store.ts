@@ -12,7 +12,7 @@ import {
   type Writer,
   withEvents,
 } from '#core'
-import {newId} from '#lib'
+import {idPattern, newId} from '#lib'
 import type {Day} from '#thai'
 import type {UnitStateTable} from '../tables.ts'
 import {isSubunitWithinOffice, type Unit, type UnitState} from './unit.ts'
@@ -214,11 +214,13 @@ export async function countUnitStaff(db: Reader, unitId: string, left: string): 
 
 /** The open unit with this name, abbreviation or id; null if there is none or more than one. */
 export async function findUnitByName(db: Reader, typed: string): Promise<Unit | null> {
+  const name = typed.trim()
   const found = await db
     .selectFrom('unit')
     .selectAll()
     .where('closedOn', 'is', null)
-    .where((where) => where.or({name: typed.trim(), abbreviation: typed.trim(), id: typed.trim()}))
+    // A database server refuses to compare Thai text with an id column, which is ASCII.
+    .where((where) => where.or(idPattern.test(name) ? {id: name} : {name, abbreviation: name}))
     .limit(2)
     .execute()
   return found.length === 1 ? (found[0] ?? null) : null
