@@ -22,7 +22,12 @@ export const listStalledMandates: StalledRequestLoader = async (deps, accountId)
     if (accountId !== null && accountId !== row.accountId && accountId !== row.recordedBy) continue
     if (await hasConfirmerAmong(deps, mandateConfirmerRoles, ({ability}) => can(ability, 'confirm', 'Mandate', row)))
       continue
-    stalled.push({problem: {key: 'mandate.stalled'}, remedy: appointConfirmerRemedy, href: mandatePath(row.id)})
+    stalled.push({
+      problem: {key: 'mandate.stalled'},
+      remedy: appointConfirmerRemedy,
+      href: mandatePath(row.id),
+      mayRead: (ability) => can(ability, 'read', 'Mandate', row),
+    })
   }
   return stalled
 }

@@ -1,5 +1,5 @@
 // Finds the requests that wait for a second person although no such person remains, and says how to resolve each.
-import {type Caller, can, cliCommand, type Deps, type Role, type Translate, translator} from '#core'
+import {type Ability, type Caller, can, cliCommand, type Deps, type Role, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import type {Task, TaskLoader} from '#services/tasks'
 import type {Lang} from '#thai'
@@ -18,9 +18,9 @@ import {
 
 /**
  * A request that nobody can confirm. `problem` and `remedy` are shown to the administrator, who may not be allowed to
- * open `href`, the page for the person whom the request concerns.
+ * open `href`, the page for the person whom the request concerns. `mayRead` hides it from a person without access.
  */
-export type StalledRequest = {problem: Message; remedy: Message; href: string}
+export type StalledRequest = {problem: Message; remedy: Message; href: string; mayRead?: (ability: Ability) => boolean}
 
 /** Lists the stalled requests that one account waits for or, if `accountId` is null, all of them. */
 export type StalledRequestLoader = (deps: Deps, accountId: string | null) => Promise<StalledRequest[]>
@@ -136,7 +136,8 @@ export async function checkSecondPerson(deps: Deps, lang: Lang) {
 /** Gives the administrator every stalled request with its remedy, and tells other users of their own. */
 export const stalledRequestTasks: TaskLoader = async (deps, {ability, actor}) => {
   const isAdministrator = can(ability, 'create', 'Account', {})
-  const requests = await collectStalledRequests(deps, isAdministrator ? null : actor.accountId)
+  const collected = await collectStalledRequests(deps, isAdministrator ? null : actor.accountId)
+  const requests = collected.filter(({mayRead}) => isAdministrator || (mayRead?.(ability) ?? true))
   const distinct = new Map(requests.map((request) => [JSON.stringify([request.problem, request.remedy]), request]))
   return [...distinct.values()].map(
     ({problem, remedy, href}): Task =>
