@@ -105,7 +105,7 @@ async function findNewestIntactBackup(deps: RetentionDeps, folder: string, names
   return null
 }
 
-/** Lets a backup to any folder take the room of expired and superseded backups, if `BACKUP_DIR` is on the same disk. */
+/** Frees space for a backup by deleting expired and superseded backups, if `BACKUP_DIR` is on the same disk. */
 export const createExpiredBackupRemover =
   (deps: RetentionDeps & Pick<Deps, 'config'>): RoomMaker =>
   async (folder) => {

@@ -52,7 +52,7 @@ type Relationship = {id: string; type: string; part: string | null; xml: string}
 
 const relationshipsName = (part: string) => posix.join(posix.dirname(part), '_rels', `${posix.basename(part)}.rels`)
 
-/** Lists the relationships of a part, or of the package for ''. An external relationship has no `part`. */
+/** Lists the relationships of the part `source`. An empty `source` means the package. External ones have no `part`. */
 function listRelationships(parts: ReadonlyMap<string, Buffer>, source: string): Relationship[] {
   const relationships: Relationship[] = []
   walkXml(readXmlPart(parts.get(relationshipsName(source)) ?? Buffer.of()) ?? '', {

@@ -5,7 +5,7 @@
 const pageFieldTypes = new Set([33, 26, 65, 66])
 /** MACROBUTTON, SYMBOL, EMBED, FORMCHECKBOX, FORMDROPDOWN, ADVANCE, CONTROL, HYPERLINK and SHAPE calculate nothing. */
 const literalFieldTypes = new Set([51, 57, 58, 71, 83, 84, 87, 88, 95])
-/** EQ, AUTONUMOUT, AUTONUMLGL, AUTONUM and LISTNUM are calculated without a saved text. */
+/** The codes of the Word fields that are saved without their text: EQ, AUTONUMOUT, AUTONUMLGL, AUTONUM and LISTNUM. */
 const unsavedFieldTypes = new Set([49, 52, 53, 54, 90])
 /** For a field of the type AUTOTEXT, LibreOffice prints the saved text and loads nothing. */
 const autoTextFieldType = 79

@@ -29,7 +29,7 @@ type MailedDocument = Pick<OutgoingDocument, 'over' | 'help'> & {
   kind: string
   /** The agency whose people may receive the document, or null if it is for no agency. */
   agency: Pick<AgencyLetter, 'agencyId' | 'agencyName'> | null
-  /** Set for one of several letters of the same type. */
+  /** Identifies the letter if a report has several of the same type, such as one for each agency. */
   letterId?: string
 }
 
