@@ -5,13 +5,19 @@ export async function inBatches<T>(rows: T[], write: (batch: T[]) => Promise<unk
   for (let from = 0; from < rows.length; from += size) await write(rows.slice(from, from + size))
 }
 
-/** Runs `query` for up to 500 keys at a time and returns all rows. No query runs if there are no keys. */
+/**
+ * Runs `query` for up to 500 keys at a time and returns all rows. No query runs if there are no keys. Other requests
+ * run between the batches.
+ */
 export async function readInBatches<Key, Row>(
   keys: Iterable<Key>,
   query: (batch: Key[]) => {execute(): Promise<Row[]>},
 ): Promise<Row[]> {
   const batches: Row[][] = []
-  await inBatches([...keys], async (batch) => batches.push(await query(batch).execute()))
+  await inBatches([...keys], async (batch) => {
+    if (batches.length > 0) await yieldToEventLoop()
+    batches.push(await query(batch).execute())
+  })
   return batches.flat()
 }
 

@@ -189,6 +189,11 @@ export async function loadLatestHistoryStartDates(db: Reader, ids: string[], kin
   return found
 }
 
+export async function listOrderLineOfficialIds(db: Reader, orderId: string): Promise<string[]> {
+  const lines = db.selectFrom('personnelOrderLine').select('officialId').where('orderId', '=', orderId)
+  return (await lines.orderBy('place').execute()).map(({officialId}) => officialId)
+}
+
 /** Loads officials by id without checking permissions; the caller must check what the user may see. */
 export async function officialsByIds(db: Reader, ids: string[]): Promise<Map<string, OfficialRow>> {
   const rows = await readInBatches(ids, (batch) => db.selectFrom('official').selectAll().where('id', 'in', batch))

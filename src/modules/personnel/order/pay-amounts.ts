@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import {markRestrictedPassage} from '#services/documents'
 import {formatBaht} from '#thai'
-import {listOrderLines, orderById} from './order.store.ts'
+import {listOrderLineOfficialIds, listOrderLines, orderById} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
 import {loadPrintedValuesBeforeOrder} from './values-before.store.ts'
 
@@ -17,8 +17,8 @@ async function withUndoneOrder(db: Reader, order: OrderTable): Promise<OrderTabl
 
 /** Returns the ids of the people in an order and in the order that it corrects or cancels. */
 export async function listOrderOfficialIds(db: Reader, order: OrderTable): Promise<string[]> {
-  const lines = await Array.fromAsync(await withUndoneOrder(db, order), ({id}) => listOrderLines(db, id))
-  return [...new Set(lines.flat().map(({officialId}) => officialId))]
+  const lines = await Array.fromAsync(await withUndoneOrder(db, order), ({id}) => listOrderLineOfficialIds(db, id))
+  return [...new Set(lines.flat())]
 }
 
 /**

@@ -23,7 +23,7 @@ import {isEmployeeRound, roundName, roundPath, salaryRoundDates} from '../round/
 import type {SalaryRoundTable} from '../tables.ts'
 import {describeIncreaseCalculation} from './calculation-steps.ts'
 import {createSalaryLetterSignatureFinder, loadSalaryLetterSigning, salaryLettersName} from './letter-signer.ts'
-import {listSalaryLineVersionsInRound, type SalaryLineWithNames} from './line.store.ts'
+import {hasSentLetters, type SalaryLineWithNames} from './line.store.ts'
 import {parseSalaryFactsFromPersonnelFile} from './line.ts'
 
 const t = translator('th')
@@ -90,9 +90,6 @@ export const amendmentWarnings = (lines: readonly SalaryLineWithNames[]) =>
     .filter(({toAmend}) => toAmend)
     .map((line) => ({key: 'salaryLine.toAmend.named', values: {name: fullName(line)}}))
 
-const hasSentLetters = async (db: Reader, roundId: string): Promise<boolean> =>
-  (await listSalaryLineVersionsInRound(db, roundId)).some(({letterSentOn}) => letterSentOn !== null)
-
 /**
  * The editable wording of a round's letters. All letters share one wording, so the editor shows placeholders instead of
  * a person's result.
@@ -136,6 +133,7 @@ async function loadAddressees(db: Reader, lines: readonly SalaryLineWithNames[])
 
 export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, lines: readonly SalaryLineWithNames[]) {
   const {db, clock} = deps
+  await yieldToEventLoop()
   const orders = await ordersOfRound(db, round.id)
   const issuedTo = await loadIssuedSalaryLookup(
     db,
@@ -145,6 +143,7 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
   const amended = lines.flatMap(({edition, officialId}) => (edition > 1 ? officialId : []))
   const {owed} = await loadOrderArrears(deps, round, amended)
   const addressees = await loadAddressees(db, lines)
+  await yieldToEventLoop()
   const results = lines.map((line, at) => {
     const order = orders.find(({id}) => id === line.orderId)
     const issued = issuedTo(line.officialId)

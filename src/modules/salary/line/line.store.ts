@@ -223,6 +223,15 @@ export async function loadLetterLines(db: Reader, ids: string[]): Promise<Salary
   return ids.flatMap((id) => byId.get(id) ?? [])
 }
 
+export async function hasSentLetters(db: Reader, roundId: string): Promise<boolean> {
+  const sent = db
+    .selectFrom('salaryLine')
+    .select('id')
+    .where('roundId', '=', roundId)
+    .where('letterSentOn', 'is not', null)
+  return (await sent.limit(1).executeTakeFirst()) !== undefined
+}
+
 export async function countUnsentLetters(db: Reader, roundId: string): Promise<number> {
   const {count} = await db
     .selectFrom('salaryLine')

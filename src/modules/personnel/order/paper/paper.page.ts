@@ -1,6 +1,6 @@
 // The printed order of the province (คำสั่ง). Several people are listed in an annex (บัญชีแนบท้าย).
 
-import {type Caller, can, type Deps, type Reader, translator} from '#core'
+import {type Caller, can, type Deps, inBatches, type Reader, translator, yieldToEventLoop} from '#core'
 import {notFound, readJson} from '#lib'
 import {listRecordDecisions} from '#services/approvals'
 import {
@@ -83,10 +83,14 @@ export async function loadOrderPayVisibility(
  */
 export async function revealOrderNationalIds({db, keys}: Deps, order: OrderTable, {ability, actor}: Caller) {
   if (order.salaryRoundId === null || actor.token) return {}
-  const seen = [...(await loadOrderOfficials(db, order))].filter(([, row]) => can(ability, 'reveal', 'Official', row))
-  return Object.fromEntries(
-    seen.map(([id, row]) => [nationalIdPlaceholderKey(id), tryDecryptNationalId(keys, row) ?? '-']),
-  )
+  const revealed: Record<string, string> = {}
+  await inBatches([...(await loadOrderOfficials(db, order))], async (people) => {
+    await yieldToEventLoop()
+    for (const [id, row] of people)
+      if (can(ability, 'reveal', 'Official', row))
+        revealed[nationalIdPlaceholderKey(id)] = tryDecryptNationalId(keys, row) ?? '-'
+  })
+  return revealed
 }
 
 export const requireOrderAuthor: DocumentAuthorGuard = async (_, db, caller, id) => {
