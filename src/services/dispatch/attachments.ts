@@ -1,12 +1,6 @@
 // Makes the files that are attached to a mail: PDFs where LibreOffice can make them, and otherwise Word files.
 import type {Deps} from '#core'
-import {
-  convertEnclosureToWord,
-  type Enclosure,
-  serialiseDocumentHtml,
-  toSafeFileName,
-  wordMediaType,
-} from '#services/documents'
+import {convertEnclosureToWord, type Enclosure, toSafeFileName, wordMediaType} from '#services/documents'
 import {type FileTable, nullIfUnreadable, readFileName, readWholeFile} from '#services/files'
 
 export type Attachment = {name: string; type: string; bytes: Buffer}
@@ -14,8 +8,7 @@ export type Attachment = {name: string; type: string; bytes: Buffer}
 /** The files that were already made, by their content. Most recipients of a document get the same file. */
 export type AttachmentCache = Map<string, Attachment>
 
-const cacheKey = ({title, main, imprint}: Enclosure): string =>
-  JSON.stringify([title, serialiseDocumentHtml(main), imprint])
+const cacheKey = ({title, document, imprint}: Enclosure): string => JSON.stringify([title, document.json, imprint])
 
 /**
  * Returns an attachment's title with the official letter number in front, which is how the recipient's records office

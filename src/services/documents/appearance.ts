@@ -5,8 +5,8 @@ import {filesOfRecord} from '#services/files'
 import {bangkokDay, type Day} from '#thai'
 import {type Ctx, show} from '#web'
 import {emblemRecord} from './emblem/emblem.store.ts'
-import {withWarningsForSigner} from './layout/signer-notes.ts'
-import {blankStationery, readStationery, renderDocumentForArchive, usesThaiDigits} from './layout/stationery.ts'
+import {layOutDocument} from './layout/layout-thread.ts'
+import {blankStationery, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
 import {
   type DocumentNote,
   type DocumentViewAndModel,
@@ -43,8 +43,8 @@ export async function showDocumentWithStationery(
 ) {
   const {view, model} = sheet
   if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
-  const main = renderDocumentForArchive(deps, view, model, {...blankStationery, ...appearance.stationery})
-  await sendPrintOrWordDocument(ctx, deps, withWarningsForSigner(main, notes, true), model, {
+  const rendered = renderSheet(deps, view, model, {...blankStationery, ...appearance.stationery})
+  await sendPrintOrWordDocument(ctx, deps, await layOutDocument({sheet: rendered, notes, isFinal: true}), model, {
     view,
     notes,
     thaiDigits: appearance.thaiDigits,

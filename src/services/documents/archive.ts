@@ -110,7 +110,7 @@ export async function archiveIssuedDocument(
   if (blanks.length > 0) tx.ask?.({key: 'original.question.blankPlaces', values: {places: blanks.join(', ')}})
   const thaiDigits =
     before && issued.isSamePaper
-      ? await defaultsToThaiDigits(tx.db, parseDocumentHtml(before.sheet), before.issuedOn)
+      ? await defaultsToThaiDigits(tx.db, parseDocumentHtml(before.sheet).attributes['data-digits'], before.issuedOn)
       : await usesThaiDigits(tx.db, issued.on)
   const sheet = serialiseDocumentHtml(withDefaultNumeralStyle(main, thaiDigits))
   const id = newId()

@@ -1,21 +1,16 @@
 // Prepares documents for sending outside Mukda as files, such as email attachments.
 import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
-import {childElements, type DocumentElement, getNodeText, hasClass, hasSecrecyMark, newElement} from './elements.ts'
 import {parseArchivedDocumentViewModel} from './frozen-content.ts'
 import {buildDocumentVerificationMark, type DocumentVerificationMark} from './imprint.ts'
 import {listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
-import {hasSignatureLine, insertLabelAtTopOfDocument} from './layout/draft-mark.ts'
-import {type LetterFieldChanges, readLetterFields} from './layout/letter-fields.ts'
-import {
-  blankStationery,
-  defaultsToThaiDigits,
-  prepareDocumentForOutput,
-  renderDocumentForArchive,
-} from './layout/stationery.ts'
+import type {ComposedDocument} from './layout/compose.ts'
+import {layOutDocument} from './layout/layout-thread.ts'
+import type {LetterFieldChanges} from './layout/letter-fields.ts'
+import {blankStationery, defaultsToThaiDigits, loadDocumentOutput, renderSheet} from './layout/stationery.ts'
 import {findSignedOriginal} from './original/original.store.ts'
-import {addRegistryNumberAndSignerRemark, canOpenEditionScan, extractRegistryNumbers} from './original/original.ts'
-import {escapeDocumentHtmlText, parseDocumentHtml} from './sheet-html.ts'
+import {canOpenEditionScan} from './original/original.ts'
+import {escapeDocumentHtmlText} from './sheet-html.ts'
 import type {DocumentPage} from './show-document.ts'
 import {loadDocumentTemplates} from './template.ts'
 import {fillRestrictedPassages, listWithheldPassages, type RestrictedPassageTexts, redactPassages} from './withheld.ts'
@@ -23,7 +18,8 @@ import {buildOfficeWordFile} from './word/word-thread.ts'
 
 export type Enclosure = {
   title: string
-  main: DocumentElement
+  /** A document with a place for a signature is marked as an unsigned copy. */
+  document: ComposedDocument
   imprint?: DocumentVerificationMark | null
   issuedOn?: Day
   /** The document's registry number and urgency marking, as printed in its letterhead. */
@@ -43,11 +39,8 @@ export type Enclosure = {
   original?: {scanId: string | null; isPrivate: boolean; isChanged: boolean}
 }
 
-const findUrgencyMarks = (node: DocumentElement): string[] =>
-  hasClass(node, 'urgency') ? [getNodeText(node)] : childElements(node).flatMap(findUrgencyMarks)
-
 /** Whether an enclosure has a confidentiality marking. */
-export const isSecretEnclosure = ({main}: Enclosure): boolean => hasSecrecyMark(main)
+export const isSecretEnclosure = ({document}: Enclosure): boolean => document.isSecret
 
 /** Returns the number of a document's latest archived edition, or 0 if it has not been issued. */
 export const findLastEditionNumber = async (db: Reader, kind: string, id: string): Promise<number> =>
@@ -86,19 +79,23 @@ export async function loadIssuedEnclosure(
   const sheet = fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText)
   const original = await findSignedOriginal(deps.db, row.id)
   const redacted = redactPassages(sheet, may, withholdsOnce ? new Set() : undefined)
-  const main = addRegistryNumberAndSignerRemark(parseDocumentHtml(redacted), original)
+  const document = await layOutDocument({sheet: {html: redacted, original}, copy: 'unsigned'})
   const template = (await loadDocumentTemplates(deps)).find(({name}) => name === kind)
   const isPrivate = !template || !canOpenEditionScan(template, row, null)
-  const imprint = await buildDocumentVerificationMark(deps, row, main, {site: deps.config.mail?.site, withSeal})
+  const imprint = await buildDocumentVerificationMark(deps, row, {
+    site: deps.config.mail?.site,
+    withSeal,
+    isSecret: document.isSecret,
+  })
   return {
     title: editedSubject ?? redactPassages(fillRestrictedPassages(title, fill), may),
-    main,
-    to: readLetterFields(main)[0]?.to,
+    document,
+    to: document.letters[0]?.to,
     editedSubject,
     imprint,
     issuedOn: row.issuedOn,
-    number: extractRegistryNumbers(main)[0]?.trim(),
-    urgency: findUrgencyMarks(main)[0],
+    number: document.registryNumber,
+    urgency: document.urgency,
     isRedacted: listWithheldPassages(sheet).some(({name}) => !may(name)),
     original: {
       scanId: isPrivate ? null : (original?.fileId ?? null),
@@ -109,19 +106,20 @@ export async function loadIssuedEnclosure(
 }
 
 /** Renders an enclosure from a view model, for a document that is stored with its record instead of in the archive. */
-export const renderEnclosure = (deps: Pick<Deps, 'render'>, view: string, model: DocumentPage): Enclosure => ({
+export const renderEnclosure = async (
+  deps: Pick<Deps, 'render'>,
+  view: string,
+  model: DocumentPage,
+): Promise<Enclosure> => ({
   title: model.title,
-  main: renderDocumentForArchive(deps, view, model, blankStationery),
+  document: await layOutDocument({sheet: renderSheet(deps, view, model, blankStationery), copy: 'unsigned'}),
 })
 
-const unsignedCopyMark = newElement('p', 'draft-mark', '(สำเนาจากระบบ ไม่มีลายมือชื่อ)')
-
-/**
- * Makes the Word file of an enclosure, with the emblem and the digits that its print page has by default. A document
- * with a place for a signature is marked as an unsigned copy.
- */
-export async function convertEnclosureToWord(deps: Deps, {title, main, imprint, issuedOn}: Enclosure): Promise<Buffer> {
-  const thaiDigits = await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today())
-  const marked = hasSignatureLine(main) ? insertLabelAtTopOfDocument(main, unsignedCopyMark) : main
-  return buildOfficeWordFile(deps, await prepareDocumentForOutput(deps, marked, thaiDigits), title, imprint)
+/** Makes the Word file of an enclosure, with the emblem and the digits that its print page has by default. */
+export async function convertEnclosureToWord(
+  deps: Deps,
+  {title, document, imprint, issuedOn}: Enclosure,
+): Promise<Buffer> {
+  const thaiDigits = await defaultsToThaiDigits(deps.db, document.digits, issuedOn ?? deps.clock.today())
+  return buildOfficeWordFile(deps, await loadDocumentOutput(deps, document, thaiDigits), title, imprint)
 }

@@ -5,7 +5,6 @@ import {buildQrCodeDataUrl} from '#lib'
 import {getPrintableTrailSeal} from '#services/seals'
 import {readSetting} from '#services/settings'
 import {deriveVerificationCode, documentVerificationPath} from './check-code.ts'
-import {type DocumentElement, hasSecrecyMark} from './elements.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 
 export type DocumentVerificationMark = {lines: string[]; check: {qr: string; href: string} | null}
@@ -21,21 +20,19 @@ export async function buildTrailSealMarginLine(deps: Deps, id: string): Promise<
   return seal ? {lines: [thai('print.seal', {seal})], check: null} : null
 }
 
-type ImprintOptions = {site: string | undefined; withSeal: boolean}
+type ImprintOptions = {site: string | undefined; withSeal: boolean; isSecret: boolean}
 
 export async function buildDocumentVerificationMark(
   deps: Deps,
   row: IssuedDocumentTable,
-  main: DocumentElement,
-  {site, withSeal}: ImprintOptions,
+  {site, withSeal, isSecret}: ImprintOptions,
 ): Promise<DocumentVerificationMark | null> {
   // Print no verification mark (QR code or hash) on a document that was reconstructed after it was issued. It may
   // differ from the original.
   if (row.afterwards === 1) return null
   const seal = withSeal ? await buildTrailSealMarginLine(deps, row.id) : null
   // A confidential document gets no QR code, which would invite photographs and confirm a leaked copy as genuine.
-  if (!site || hasSecrecyMark(main) || (await readSetting(deps.db, 'office.paperCode', deps.clock.today())) === 'off')
-    return seal
+  if (!site || isSecret || (await readSetting(deps.db, 'office.paperCode', deps.clock.today())) === 'off') return seal
   const {code, hash} = deriveVerificationCode(deps.keys, row)
   const href = documentVerificationPath(code)
   return {

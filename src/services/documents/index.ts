@@ -56,7 +56,6 @@ export {parseArchivedDocumentViewModel, parseArchivedLetterNumber, readSignature
 export {buildTrailSealMarginLine} from './imprint.ts'
 export {listDocumentEditions, loadDocumentEdition, unarchivedDocumentsQuery} from './issued.store.ts'
 export {showIssuedDocument} from './issued.ts'
-export {signerNote} from './layout/signer-notes.ts'
 export {emptyLayoutModel} from './layout/stationery.ts'
 export {replaceArchivedSignature} from './original/approved-signature.ts'
 export {showWithSignedCopies} from './original/copies.page.ts'
@@ -92,6 +91,7 @@ export {
   showCombinedDocuments,
   showDocument,
   showDraftDocument,
+  signerNote,
   toSafeFileName,
   wordMediaType,
 } from './show-document.ts'
@@ -110,7 +110,6 @@ export {
   redactModelPassages,
   redactPassages,
 } from './withheld.ts'
-export {buildOfficeWordFile} from './word/word-thread.ts'
 export {loadBodyWithCustomWording} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
 export {createRestrictedAmountMarker} from './wording/typed-facts.ts'

@@ -1,30 +1,21 @@
 // Shows an issued document as it was archived, with later changes as notes beside it, or else its draft.
 
-import type {Deps, Translate} from '#core'
-import {recordKinds} from '#core'
+import {type Deps, recordKinds, type Translate, yieldToEventLoop} from '#core'
 import {notFound, orNotFound, pluckIds} from '#lib'
 import {type Ctx, parseQueryParams, show, translatorFor} from '#web'
 import {applyWording} from './draft/apply-choices.ts'
 import {noteCopyForSigning, notePrintedDraft} from './draft/printed-draft.ts'
-import {newElement} from './elements.ts'
 import {parseArchivedDocumentViewModel} from './frozen-content.ts'
 import {buildDocumentVerificationMark} from './imprint.ts'
 import {type EditionSummary, listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
-import {insertLabelAtTopOfDocument} from './layout/draft-mark.ts'
-import {readLetterFields} from './layout/letter-fields.ts'
-import {withWarningsForSigner} from './layout/signer-notes.ts'
+import {layOutDocument} from './layout/layout-thread.ts'
 import {showWithSignedCopies} from './original/copies.page.ts'
 import {buildSignedOriginalNotes, sendEditionScan} from './original/original.page.ts'
 import {findSignedOriginal} from './original/original.store.ts'
-import {
-  addRegistryNumberAndSignerRemark,
-  canEditDocumentWording,
-  canOpenEditionScan,
-  modelWithRegistryNumber,
-} from './original/original.ts'
+import {canEditDocumentWording, canOpenEditionScan, modelWithRegistryNumber} from './original/original.ts'
 import {editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 import {type DocumentPeriod, periodLabel} from './period.ts'
-import {escapeDocumentHtmlText, parseDocumentHtml} from './sheet-html.ts'
+import {escapeDocumentHtmlText} from './sheet-html.ts'
 import {
   currentPathWithQuery,
   type DocumentNote,
@@ -139,15 +130,17 @@ export async function showIssuedDocument(
     const mayEdit = author !== null && author.stage !== 'frozen'
     return sendDocument(ctx, deps, form.view, shown(drawn.model), {
       notes: [...since, ...(mayEdit ? printed : [])],
-      listActions: (main) => (mayEdit ? listEditorLinks(t, editor, {...drawn, letters: readLetterFields(main)}) : []),
+      listActions: (letters) => (mayEdit ? listEditorLinks(t, editor, {...drawn, letters}) : []),
       isDraft: !isProposed,
     })
   }
   const row = await loadDocumentEdition(deps.db, form.name, subjectId, edition.edition)
   if (as === 'scan') return sendEditionScan(ctx, deps, {template: form, row, author})
   const original = await findSignedOriginal(deps.db, row.id)
-  const model = shown(modelWithRegistryNumber(parseArchivedDocumentViewModel(row.model) as DocumentPage, original))
-  if (isDocumentJsonRequested(ctx)) return show(ctx, deps, form.view, model)
+  await yieldToEventLoop()
+  const model = parseArchivedDocumentViewModel(row.model) as DocumentPage
+  if (isDocumentJsonRequested(ctx)) return show(ctx, deps, form.view, shown(modelWithRegistryNumber(model, original)))
+  await yieldToEventLoop()
   const notes = [
     ...(await buildSignedOriginalNotes(ctx, deps, {template: form, row, author}, editions)),
     ...since,
@@ -158,13 +151,12 @@ export async function showIssuedDocument(
     label: t('original.form.record.title'),
     href: signedOriginalPath(form.name, subjectId, row.edition),
   }
-  const main = addRegistryNumberAndSignerRemark(
-    parseDocumentHtml(
-      redactPassages(fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText), may, announced()),
-    ),
-    original,
-  )
-  const parts = {wording: true, signing: 'signature' in model, letters: readLetterFields(main)}
+  await yieldToEventLoop()
+  const filled = fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText)
+  await yieldToEventLoop()
+  const html = redactPassages(filled, may, announced())
+  const document = await layOutDocument({sheet: {html, original, stamp}, notes, isFinal: true})
+  const parts = {wording: true, signing: 'signature' in model, letters: document.letters}
   const actions = [
     ...(author?.stage === 'unsigned' && (await canEditDocumentWording(deps.db, author.stage, editions.at(-1)))
       ? listEditorLinks(t, editor, parts)
@@ -172,15 +164,16 @@ export async function showIssuedDocument(
     ...(author && canOpenEditionScan(form, row, author) ? [recordOriginal] : []),
   ]
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
-  const imprint = await buildDocumentVerificationMark(deps, row, main, {site, withSeal})
-  const {issuedOn} = row
-  const stamped = stamp ? insertLabelAtTopOfDocument(main, newElement('p', 'draft-mark', stamp)) : main
-  await sendPrintOrWordDocument(ctx, deps, withWarningsForSigner(stamped, notes, true), model, {
-    notes,
-    imprint,
-    actions,
-    issuedOn,
+  await yieldToEventLoop()
+  const imprint = await buildDocumentVerificationMark(deps, row, {site, withSeal, isSecret: document.isSecret})
+  // The text comes from the archived sheet, so the page needs only these parts of the model.
+  const page = shown({
+    title: model.title,
+    crumbs: [],
+    back: model.back,
+    ...(model.secretTitle && {secretTitle: model.secretTitle}),
   })
+  await sendPrintOrWordDocument(ctx, deps, document, page, {notes, imprint, actions, issuedOn: row.issuedOn})
 }
 
 /** Notes on the people and units that were renamed since the document was issued. */

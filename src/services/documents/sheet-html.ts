@@ -66,8 +66,7 @@ function refuse(what: string): never {
 }
 
 /** Returns the page's HTML with its `<main>` element replaced by the given document. */
-export const replaceDocumentInPageHtml = (page: string, main: DocumentElement): string =>
-  page.replace(sheet, () => serialiseDocumentHtml(main))
+export const replaceDocumentInPageHtml = (page: string, main: string): string => page.replace(sheet, () => main)
 
 export function serialiseDocumentHtml(node: DocumentNode): string {
   if (typeof node === 'string') return escapeDocumentHtmlText(node)

@@ -1,46 +1,31 @@
 // Shows a document as a print page or a Word file, in either kind of digits, from one template and one view model.
-import {type Deps, yieldToEventLoop} from '#core'
+import {type Deps, type Translate, translator, yieldToEventLoop} from '#core'
+import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, layoutModel, type Page, parseQueryParams, show, translatorFor, wantsJson} from '#web'
-import {childElements, type DocumentElement, type DocumentNode, hasSecrecyMark, pageBreak} from './elements.ts'
 import type {DocumentVerificationMark} from './imprint.ts'
-import {hasSignatureLine, withDraftMark, withoutDraftMark} from './layout/draft-mark.ts'
-import {restartPageNumbersPerDocument} from './layout/page-numbers.ts'
-import {type DocumentNote, withWarningsForSigner} from './layout/signer-notes.ts'
+import type {ComposedDocument, DocumentSource} from './layout/compose.ts'
+import {layOutDocument, layOutDocumentPage} from './layout/layout-thread.ts'
+import type {LetterFields} from './layout/letter-fields.ts'
+import type {DocumentNote} from './layout/signer-notes.ts'
 import {
   blankStationery,
   defaultsToThaiDigits,
-  prepareDocumentForOutput,
+  loadDocumentOutput,
   readStationery,
-  renderDocumentInSteps,
+  renderSheet,
 } from './layout/stationery.ts'
 import {replaceDocumentInPageHtml} from './sheet-html.ts'
 import {buildOfficeWordFile} from './word/word-thread.ts'
 
 export type {DocumentNote}
 
-const joinNodeText = (node: DocumentNode): string =>
-  typeof node === 'string' ? node : node.children.map(joinNodeText).join(' ')
-
-const childElementsIfAny = (node: DocumentElement | undefined): DocumentElement[] =>
-  (node?.children ?? []).filter((child) => typeof child !== 'string')
-
-/**
- * Labels each unlabelled table cell with its column heading. On a phone a row is displayed as a card, in which each
- * cell must name its column.
- */
-function addCellLabels(node: DocumentElement, above: readonly string[] = []): DocumentElement {
-  const head = childElementsIfAny(node).find(({tag}) => tag === 'thead')
-  const headings = head ? childElementsIfAny(childElementsIfAny(head).at(-1)).map(joinNodeText) : above
-  let column = 0
-  const children = node.children.map((child) => {
-    if (typeof child === 'string') return child
-    if (node.tag !== 'tr') return addCellLabels(child, headings)
-    const label = headings[column++]
-    return child.tag === 'td' && label ? {...child, attributes: {'data-label': label, ...child.attributes}} : child
-  })
-  return {...node, children}
-}
+/** Makes a note that is shown in the reader's language and printed in Thai. */
+export const signerNote = (t: Translate, {key, values}: Message, href: string | null = null): DocumentNote => ({
+  text: t(key, values),
+  href,
+  forSigner: translator('th')(key, values),
+})
 
 export const wordMediaType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
@@ -104,16 +89,10 @@ export async function showCombinedDocuments(
 ) {
   const [{view, model}, ...others] = sheets
   if (others.length === 0 || isDocumentJsonRequested(ctx)) return showDocument(ctx, deps, view, model, notes)
-  const stationery = await readStationery(deps.db, deps.clock.today())
-  const read = (sheet: DocumentViewAndModel) => renderDocumentInSteps(deps, sheet.view, sheet.model, stationery)
-  const main = withWarningsForSigner(await read(sheets[0]), notes)
-  main.classes.push('together')
-  for (const other of others) {
-    // A landscape part needs no page break, because it already ends its page.
-    if (!childElements(main).at(-1)?.classes.includes('sheet-wide')) main.children.push(pageBreak)
-    main.children.push(...childElements(await read(other)).filter(({tag}) => tag !== 'h1'))
-  }
-  await sendPrintOrWordDocument(ctx, deps, main, model, {notes})
+  const following = []
+  for (const other of others) following.push(await renderWithStationery(deps, other))
+  const document = await layOutDocument({sheet: await renderWithStationery(deps, sheets[0]), following, notes})
+  await sendPrintOrWordDocument(ctx, deps, document, model, {notes})
 }
 
 const secretTitle = 'เอกสารลับ'
@@ -136,8 +115,8 @@ type Extras = {
 
 type DraftExtras = Extras & {
   isDraft?: boolean
-  /** Replaces `actions` where they depend on the rendered sheet. */
-  listActions?(main: DocumentElement): NonNullable<Extras['actions']>
+  /** Replaces `actions` where they depend on the letters in the rendered sheet. */
+  listActions?(letters: LetterFields[]): NonNullable<Extras['actions']>
 }
 
 /**
@@ -152,38 +131,40 @@ export async function sendDocument(
   {isDraft = false, listActions, ...extras}: DraftExtras,
 ): Promise<void> {
   if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
-  const main = await renderWithWarnings(deps, view, model, extras.notes)
-  const actions = listActions?.(main) ?? extras.actions ?? []
-  if (!isDraft || !hasSignatureLine(main))
-    return sendPrintOrWordDocument(ctx, deps, main, model, {...extras, view, actions})
   const isClean = isCleanCopyRequested(ctx)
+  const copy: DocumentSource['copy'] = isDraft ? (isClean ? 'clean' : 'draft') : undefined
+  const document = await layOutDocument({
+    sheet: await renderWithStationery(deps, {view, model}),
+    notes: extras.notes,
+    copy,
+  })
   const otherCopy = {
     label: translatorFor(ctx)(isClean ? 'print.draftCopy' : 'print.cleanCopy'),
     href: currentPathWithQuery(ctx, {copy: isClean ? null : 'clean'}),
   }
-  await sendPrintOrWordDocument(ctx, deps, isClean ? withoutDraftMark(main) : withDraftMark(main), model, {
-    ...extras,
-    view,
-    actions: [otherCopy, ...actions],
-  })
+  const actions = [
+    ...(isDraft && document.hasSignatureLine ? [otherCopy] : []),
+    ...(listActions?.(document.letters) ?? extras.actions ?? []),
+  ]
+  await sendPrintOrWordDocument(ctx, deps, document, model, {...extras, view, actions})
 }
 
 /** Sends a rendered or archived document as a print page or a Word file. */
 export async function sendPrintOrWordDocument(
   ctx: Ctx,
   deps: Deps,
-  main: DocumentElement,
+  document: ComposedDocument,
   model: DocumentPage,
   {view = 'issued', notes, imprint = null, actions = [], issuedOn, thaiDigits}: Extras,
 ): Promise<void> {
   const {as, digits} = parseQueryParams(ctx)
-  const thaiByDefault = thaiDigits ?? (await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today()))
+  const thaiByDefault =
+    thaiDigits ?? (await defaultsToThaiDigits(deps.db, document.digits, issuedOn ?? deps.clock.today()))
   const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
-  const printable = await prepareDocumentForOutput(deps, main, thai)
-  await yieldToEventLoop()
+  const output = await loadDocumentOutput(deps, document, thai)
   // A confidential document gets a neutral title, because its real title may contain an accusation and would remain in
   // the browser history and downloads folder.
-  const title = hasSecrecyMark(main) ? (model.secretTitle ?? secretTitle) : model.title
+  const title = document.isSecret ? (model.secretTitle ?? secretTitle) : model.title
   if (as !== 'word') {
     const sheet = {
       ...blankStationery,
@@ -191,15 +172,15 @@ export async function sendPrintOrWordDocument(
       notes,
       actions,
       imprint,
+      isFrameOnly: true,
       isLocal: deps.config.publicUrl === null,
     }
     const page = deps.render(view, {...model, title, layout: layoutModel(ctx, deps), sheet}, ctx.state.lang)
-    await yieldToEventLoop()
+    ctx.body = replaceDocumentInPageHtml(page, await layOutDocumentPage(output))
     ctx.type = 'html'
-    ctx.body = replaceDocumentInPageHtml(page, addCellLabels(restartPageNumbersPerDocument(printable)))
     return
   }
-  const file = await buildOfficeWordFile(deps, printable, title, imprint)
+  const file = await buildOfficeWordFile(deps, output, title, imprint)
   ctx.attachment(toSafeFileName(title), {fallback: 'paper.docx'})
   ctx.type = wordMediaType
   ctx.body = file
@@ -208,17 +189,18 @@ export async function sendPrintOrWordDocument(
 /** Builds a document's Word file outside a request, as its print page offers it. */
 export async function buildDocumentWordFile(
   deps: Deps,
-  {view, model}: DocumentViewAndModel,
-  notes: DocumentNote[],
+  sheet: DocumentViewAndModel,
+  notes: DocumentNote[] = [],
 ): Promise<Buffer> {
-  const main = await renderWithWarnings(deps, view, model, notes)
-  const thaiDigits = await defaultsToThaiDigits(deps.db, main, deps.clock.today())
-  return buildOfficeWordFile(deps, await prepareDocumentForOutput(deps, main, thaiDigits), model.title)
+  const document = await layOutDocument({sheet: await renderWithStationery(deps, sheet), notes})
+  const thaiDigits = await defaultsToThaiDigits(deps.db, document.digits, deps.clock.today())
+  return buildOfficeWordFile(deps, await loadDocumentOutput(deps, document, thaiDigits), sheet.model.title)
 }
 
-async function renderWithWarnings(deps: Deps, view: string, model: DocumentPage, notes: DocumentNote[]) {
+async function renderWithStationery(deps: Deps, {view, model}: DocumentViewAndModel) {
   const stationery = await readStationery(deps.db, deps.clock.today())
-  return withWarningsForSigner(await renderDocumentInSteps(deps, view, model, stationery), notes)
+  await yieldToEventLoop()
+  return renderSheet(deps, view, model, stationery)
 }
 
 /**

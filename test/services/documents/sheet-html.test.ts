@@ -4,7 +4,7 @@ import Handlebars from 'handlebars'
 import {parseDocumentHtml} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
 import {getNodeText, hasClass} from '#services/documents/elements.ts'
-import {replaceDocumentInPageHtml} from '#services/documents/sheet-html.ts'
+import {replaceDocumentInPageHtml, serialiseDocumentHtml} from '#services/documents/sheet-html.ts'
 
 const page = (inside: string) => `<body><nav>1</nav><main class="sheet" id="content">${inside}</main><p>2</p></body>`
 
@@ -14,7 +14,13 @@ test('a document’s HTML is unchanged after parsing and serialising', (t) => {
   )
   const main = parseDocumentHtml(html)
   t.is(getNodeText(main), 'ก & “ข” <1>2\n')
-  t.is(replaceDocumentInPageHtml(html, main).replace('id="content" class="sheet"', 'class="sheet" id="content"'), html)
+  t.is(
+    replaceDocumentInPageHtml(html, serialiseDocumentHtml(main)).replace(
+      'id="content" class="sheet"',
+      'class="sheet" id="content"',
+    ),
+    html,
+  )
 })
 
 test('unsupported or malformed HTML is rejected with an error that names the offending markup', (t) => {

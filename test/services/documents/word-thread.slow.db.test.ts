@@ -1,11 +1,16 @@
 import test from 'ava'
 import {Refusal} from '#lib'
-import {buildOfficeWordFile, parseDocumentHtml} from '#services/documents'
+import {parseDocumentHtml} from '#services/documents'
+import {buildOfficeWordFile} from '#services/documents/word/word-thread.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 
-const sheet = (inside: string) => parseDocumentHtml(`<main class="sheet">${inside}</main>`)
+const sheet = (inside: string) => ({
+  json: JSON.stringify(parseDocumentHtml(`<main class="sheet">${inside}</main>`)),
+  emblem: null,
+  thaiDigits: false,
+})
 
 onceOf(test)('a document that exceeds the worker’s memory is refused, and holds up no short document', async (t) => {
   t.timeout(300_000)

@@ -4,7 +4,6 @@ import {once} from '#lib'
 import {listDecisionSteps, listDocumentSigners, loadApprovalKinds} from '#services/approvals'
 import {
   applyWording,
-  buildOfficeWordFile,
   type DocumentViewAndModel,
   fillRestrictedPassagesInModel,
   parseDocumentHtml,
@@ -12,13 +11,12 @@ import {
   redactPassages,
 } from '#services/documents'
 import {listSignatureLinesInSheet, replaceSignatureInSheet} from '#services/documents/draft/signing.ts'
-import {
-  prepareDocumentForOutput,
-  readStationery,
-  renderDocumentForArchive,
-} from '#services/documents/layout/stationery.ts'
-import {replaceDocumentInPageHtml} from '#services/documents/sheet-html.ts'
+import {composeDocument} from '#services/documents/layout/compose.ts'
+import {writeDocumentForPage} from '#services/documents/layout/output.ts'
+import {loadDocumentOutput, readStationery, renderSheet} from '#services/documents/layout/stationery.ts'
+import {replaceDocumentInPageHtml, serialiseDocumentHtml} from '#services/documents/sheet-html.ts'
 import {nullIfRefused} from '#services/documents/template.ts'
+import {buildWordFile} from '#services/documents/word/word.ts'
 import {deputyName, deputySignature, insertDeputyWithMandates} from '../../support/services/deputy.ts'
 import {loadCallerOfClient} from '../../support/services/tasks.ts'
 import {appendQueryParameter, type DocumentSample} from './sample.ts'
@@ -74,8 +72,8 @@ async function redraw(sample: DocumentSample, deputyAccountId: string): Promise<
 
 async function renderPage({office: {deps}, html}: DocumentSample, sheet: DocumentViewAndModel): Promise<string> {
   const stationery = await readStationery(deps.db, deps.clock.today())
-  const main = renderDocumentForArchive(deps, sheet.view, sheet.model, stationery)
-  const page = replaceDocumentInPageHtml(html, await prepareDocumentForOutput(deps, main, false))
+  const document = composeDocument({sheet: renderSheet(deps, sheet.view, sheet.model, stationery)})
+  const page = replaceDocumentInPageHtml(html, writeDocumentForPage(await loadDocumentOutput(deps, document, false)))
   return redactPassages(page, () => true)
 }
 
@@ -87,7 +85,9 @@ function correctSigner({html}: DocumentSample, lines: string[]): string {
   const nameAt = signed.findLastIndex((line, index) => index < at && line.startsWith('('))
   const from = {name: null, lines: signed.slice(nameAt, at + 1)}
   const to = {name: deputyName, lines: [...lines, ...signed.slice(at, at + 1)]}
-  return nameAt < 0 ? html : replaceDocumentInPageHtml(html, replaceSignatureInSheet(main, from, to))
+  return nameAt < 0
+    ? html
+    : replaceDocumentInPageHtml(html, serialiseDocumentHtml(replaceSignatureInSheet(main, from, to)))
 }
 
 const tablesWithSignature = ['decisionStep', 'docketStep', 'link', 'giftPolicy', 'controlReport', 'riskPlan'] as const
@@ -130,7 +130,7 @@ export async function collectDeputySamples(samples: readonly DocumentSample[], .
   const found: DocumentSample[] = []
   for (const [{deps}, own] of Map.groupBy(samples, ({office}) => office)) {
     const add = (sample: DocumentSample, html: string) => {
-      const word = once(() => buildOfficeWordFile(deps, parseDocumentHtml(html), sample.title))
+      const word = once(() => buildWordFile(parseDocumentHtml(html), sample.title))
       if (namesDeputy(html)) found.push({...sample, name: `${sample.name}--${kind}`, html, word, isArchived: false})
     }
     const orders = kinds.map((each) => ({kind: each, fromDay: '2000-01-01'}))

@@ -1,7 +1,8 @@
 // Opens one document and observes which views and templates the program uses for it.
 import {once} from '#lib'
-import {buildOfficeWordFile, parseDocumentHtml, wordMediaType} from '#services/documents'
+import {parseDocumentHtml, wordMediaType} from '#services/documents'
 import {type DocumentTemplate, loadDocumentTemplates} from '#services/documents/template.ts'
+import {buildWordFile} from '#services/documents/word/word.ts'
 import type {Client} from '../../support/app.ts'
 import {watchSqlStatements} from '../../support/databases/watch-statements.ts'
 import {unescapeTemplateHtml} from '../../support/pages/html.ts'
@@ -66,7 +67,7 @@ export async function fetchDocumentSample(
   // For a document that is shown in response to a form, the Word file is built from the HTML already received.
   // Submitting the form again would create a new document with a different one-time code.
   const word = once<Promise<Uint8Array>>(() =>
-    form ? buildOfficeWordFile(deps, parseDocumentHtml(html), title) : downloadWord(client, address),
+    form ? buildWordFile(parseDocumentHtml(html), title) : downloadWord(client, address),
   )
   return {
     ...candidate,

@@ -126,7 +126,7 @@ async function buildMinutesMail(deps: Deps, row: MeetingRow, sender: Ability): P
     }
     return {
       subject,
-      enclosures: [{...renderEnclosure(deps, 'committee/minutes/print', sheet), imprint: await seal()}],
+      enclosures: [{...(await renderEnclosure(deps, 'committee/minutes/print', sheet)), imprint: await seal()}],
       href: minutesPath(row.id),
     }
   }

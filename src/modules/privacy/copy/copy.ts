@@ -4,7 +4,7 @@
 import {Readable} from 'node:stream'
 import {anonymousActor, type Caller, type Deps, translator} from '#core'
 import {streamZip} from '#lib/zip'
-import {buildOfficeWordFile, emptyLayoutModel, parseDocumentHtml} from '#services/documents'
+import {buildDocumentWordFile} from '#services/documents'
 import {formatFileSize, readFileName, streamFileContent} from '#services/files'
 import type {GeneratedReportBlock} from '#services/live-pages'
 import {dataCopyExclusionReasons} from '../activity/activity.tables.ts'
@@ -81,8 +81,7 @@ export async function zipPersonalDataCopy(
   deps: Deps,
   {model, files}: {model: PersonalDataCopy['model']; files: readonly {id: string; name: string}[]},
 ): Promise<Readable> {
-  const sheet = parseDocumentHtml(deps.render(privacyDocumentView, {...model, ...emptyLayoutModel}, 'th'))
-  const content = Buffer.from(await buildOfficeWordFile(deps, sheet, model.title))
+  const content = await buildDocumentWordFile(deps, {view: privacyDocumentView, model})
   const attachments = files.map(({id, name}) => ({
     name: name.replace(/[\\/:]/g, '-'),
     content: streamFileContent(deps, id),

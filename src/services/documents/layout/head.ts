@@ -2,7 +2,7 @@
 import type {Urgency} from '../body.ts'
 import {childElements, type DocumentElement, getNodeText, hasClass, newElement, replaceElements} from '../elements.ts'
 
-type HeadOptions = {emblemId: string | null; phone: string; urgency?: Urgency | undefined}
+export type HeadOptions = {emblemId: string | null; phone: string; urgency?: Urgency | undefined}
 
 const urgencyMarks: Record<Urgency, string> = {urgent: 'ด่วน', 'very-urgent': 'ด่วนมาก', 'most-urgent': 'ด่วนที่สุด'}
 

@@ -1,7 +1,5 @@
 // Prints warnings for a signer who sees only the paper.
 
-import {type Translate, translator} from '#core'
-import type {Message} from '#lib'
 import {childElements, containsClass, type DocumentElement, hasClass, newElement, pageBreak} from '../elements.ts'
 
 /** A note shown beside a document. It is never archived or emailed. */
@@ -11,13 +9,6 @@ export type DocumentNote = {
   /** The Thai text to print on the document for its signer. Omit it if the note is only shown on screen. */
   forSigner?: string
 }
-
-/** Makes a note that is shown in the reader's language and printed in Thai. */
-export const signerNote = (t: Translate, {key, values}: Message, href: string | null = null): DocumentNote => ({
-  text: t(key, values),
-  href,
-  forSigner: translator('th')(key, values),
-})
 
 /**
  * Returns a document's parts without the annex pages after its last signature. Warnings are placed before those pages,

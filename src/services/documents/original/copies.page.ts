@@ -5,7 +5,6 @@ import {bangkokDay} from '#thai'
 import {type Ctx, translatorFor, withQuery} from '#web'
 import {readSignatureFromModel} from '../draft/signing.ts'
 import {parseArchivedDocumentViewModel} from '../frozen-content.ts'
-import {readLetterFields} from '../layout/letter-fields.ts'
 import {editDocumentWordingPath, signedCopiesPath} from '../paths.ts'
 import {type DocumentPeriod, periodQuery} from '../period.ts'
 import {type DocumentNote, type DocumentViewAndModel, sendDocument} from '../show-document.ts'
@@ -70,8 +69,8 @@ export async function showWithSignedCopies(
   const addCopy = withQuery(copiesPath, {period, periodTo: wordingPeriod?.to})
   await sendDocument(ctx, deps, view, model, {
     notes: [...notes, ...reworded, ...caveat, ...copies],
-    listActions: (main) => [
-      ...(parts ? listEditorLinks(t, editor, editable ? {...parts, letters: readLetterFields(main)} : parts) : []),
+    listActions: (letters) => [
+      ...(parts ? listEditorLinks(t, editor, editable ? {...parts, letters} : parts) : []),
       ...(author ? [{label: t('original.form.addCopy.title'), href: addCopy}] : []),
     ],
     isDraft,

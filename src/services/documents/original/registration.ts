@@ -3,12 +3,12 @@
 import type {Caller, Deps, Reader, Tx} from '#core'
 import {childElements, hasClass} from '../elements.ts'
 import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
+import {extractRegistryNumbers, hasBlankNumber} from '../layout/registry-number.ts'
 import {emptyLayoutModel} from '../layout/stationery.ts'
 import {parseDocumentHtml} from '../sheet-html.ts'
 import {type DocumentAuthorAccess, type DocumentTemplate, nullIfRefused} from '../template.ts'
 import {saveSignedOriginal} from './original.actions.ts'
 import {findSignedOriginal} from './original.store.ts'
-import {extractRegistryNumbers, hasBlankNumber} from './original.ts'
 
 /**
  * Whether the user can enter a registry number while recording the signature of a document that is not yet archived.

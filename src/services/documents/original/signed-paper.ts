@@ -6,6 +6,7 @@ import {listSignatureLinesInSheet} from '../draft/signing.ts'
 import {hasSecrecyMark} from '../elements.ts'
 import {parseArchivedDocumentViewModel, parseArchivedLetterNumber} from '../frozen-content.ts'
 import {listDocumentEditions, loadDocumentEdition, signedCopyKind} from '../issued.store.ts'
+import {hasBlankNumber} from '../layout/registry-number.ts'
 import {parseDocumentHtml} from '../sheet-html.ts'
 import type {DocumentPage} from '../show-document.ts'
 import {nullIfRefused} from '../template.ts'
@@ -13,7 +14,7 @@ import {fillRestrictedPassages, redactPassages} from '../withheld.ts'
 import {listEditableDocuments} from '../wording/editable.ts'
 import {readArchivedSignature} from './archived-signature.ts'
 import {findSignedOriginal} from './original.store.ts'
-import {canOpenEditionScan, hasBlankNumber, readPrintedDate} from './original.ts'
+import {canOpenEditionScan, readPrintedDate} from './original.ts'
 
 /** `edition` is null for a copy that is not recorded yet. */
 export type SignedPaperAddress = {kind: string; subjectId: string; edition: number | null; isCopy: boolean}

@@ -3,11 +3,15 @@ import type {Deps} from '#core'
 import {Refusal} from '#lib'
 import {createWorkerQueue} from '#lib/sheets'
 import {readSetting} from '#services/settings'
-import type {DocumentElement} from '../elements.ts'
 import type {DocumentVerificationMark} from '../imprint.ts'
+import type {DocumentOutput} from '../layout/output.ts'
 
-/** The document travels as JSON, which is several times faster than copying its elements to the thread. */
-export type WordTask = {mainJson: string; title: string; typeface: string; imprint: DocumentVerificationMark | null}
+export type WordTask = {
+  output: DocumentOutput
+  title: string
+  typeface: string
+  imprint: DocumentVerificationMark | null
+}
 
 const worker = new URL('./word.worker.ts', import.meta.url)
 
@@ -25,13 +29,13 @@ const long = {run: createWorkerQueue(), idleMs: 5000}
  */
 export async function buildOfficeWordFile(
   {db, clock}: Pick<Deps, 'db' | 'clock'>,
-  main: DocumentElement,
+  output: DocumentOutput,
   title: string,
   imprint: DocumentVerificationMark | null = null,
 ): Promise<Buffer> {
   const typeface = await readSetting(db, 'office.typeface', clock.today())
-  const task = {mainJson: JSON.stringify(main), title, typeface, imprint}
-  const {run, idleMs} = task.mainJson.length > maxShortJsonLength ? long : short
+  const task = {output, title, typeface, imprint}
+  const {run, idleMs} = output.json.length > maxShortJsonLength ? long : short
   try {
     const file = await run<WordTask, never, Uint8Array>(worker, task, undefined, {maxMb: maxHeapMb, idleMs})
     return Buffer.from(file.buffer, file.byteOffset, file.byteLength)
