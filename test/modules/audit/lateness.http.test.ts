@@ -93,15 +93,15 @@ test('closing a finding keeps its missed follow-ups as breaches, and reopening i
   await form(`${finding}/closure`).send({words: 'แก้ไขแล้ว'})
   const missed = ['late 2027-03-11', 'past 2027-05-10']
   t.deepEqual(await states(deps, followUp), missed)
-  t.deepEqual(await states(deps, 'finding-responded'), ['past 2027-02-09'])
+  t.deepEqual(await states(deps, 'finding-responded'), ['past 2027-02-10'])
   setToday(deps, '2027-12-01')
   await form(`${finding}/reopening`).send({words: 'เกิดซ้ำ'})
   t.deepEqual(await states(deps, followUp), [...missed, 'due 2028-01-30'])
 })
 
 for (const [amendedOn, expected] of [
-  ['2027-02-09', ['due 2027-03-11']],
-  ['2027-02-10', ['past 2027-02-09', 'due 2027-03-12']],
+  ['2027-02-10', ['due 2027-02-25']],
+  ['2027-02-11', ['past 2027-02-10', 'due 2027-02-26']],
 ] as const)
   test(`amending a finding on ${amendedOn} restarts the response period, but neither clears a missed response deadline nor postpones the follow-up`, async (t) => {
     const office = await setUpAuditedAgency(t)

@@ -42,7 +42,7 @@ export const supersededConditionFingerprints: Readonly<Record<string, readonly s
   'comptroller-general/code-of-ethics-acknowledged': ['b57d82e73f730366'],
   'comptroller-general/external-assessment-every-five-years': ['25a7e1ef86fb66b6'],
   'comptroller-general/finding-followed-up': ['d3fd433423e2a1a6'],
-  'comptroller-general/finding-responded': ['20dbd571d4371d31'],
+  'comptroller-general/finding-responded': ['20dbd571d4371d31', 'dd5dff254b60a8b9'],
   'comptroller-general/obstruction-reported': ['ba8944ae5ae24376'],
   'comptroller-general/risk-plan-yearly': ['db481234239059dc', 'fa410ae455a9968b', '0e78cddeb59ad045'],
   'comptroller-general/serious-finding-reported-at-once': ['57b8b811385f6de0'],

@@ -57,7 +57,7 @@ export const rows: RuleTestCases = {
       rule: 'comptroller-general/finding-responded',
       arrange: async (t) => ({
         ...(await issuedFinding(t)),
-        dueOn: '2027-02-09',
+        dueOn: '2027-02-10',
         perform: (doneOn, form) =>
           form.send({...paperApprovalInput, doneOn, stance: 'agree', action: 'เรียกใบสำคัญ', actionDueOn: '31/3/2570'}, [
             sampleScanUpload,

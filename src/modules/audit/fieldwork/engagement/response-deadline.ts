@@ -9,7 +9,7 @@ const loadResponseDeadline = (deps: Deps, db: Reader) =>
   loadRuleDeadlines(deps, db, {answer: rule}, {days: {rule, name: 'days'}})
 
 export const defaultResponseDueDate = async (deps: Deps, db: Reader, issuedOn: Day) =>
-  (await loadResponseDeadline(deps, db)).dueOn('answer', {issuedOn})
+  (await loadResponseDeadline(deps, db)).dueOn('answer', {issuedOn, daysInLetter: 0})
 
 /** Has no proposed value, because the default depends on the letter's date, which is typed on the same form. */
 export const responseDueField = field.plannedDay({

@@ -375,7 +375,7 @@ test('the first letter and a further letter treat their stated due dates alike, 
   const version = String((await engagement()).version)
   await postAndAssertAccepted(t, chief, `${address}/draft-report`, {...dates, letter: 'มห 1', version})
   await postAndAssertAccepted(t, chief, `${address}/report/draft-letter/sending`, {...dates, letter: 'มห 2'})
-  const assertDueDates = async (ruleDueOn: string) => {
+  const assertDueDates = async () => {
     for (const person of [head, stranger])
       t.like((await readPageJson(person, '/audits')).findings, [{dueOn: '2027-01-25'}])
     const steps = (await listFindingSteps(deps)).filter(({kind}) => kind === 'response')
@@ -386,10 +386,10 @@ test('the first letter and a further letter treat their stated due dates alike, 
     const deadlines = await checkAndListRuleResults({deps}, 'comptroller-general/finding-responded', {full: true})
     t.deepEqual(
       deadlines.flatMap(({dueOn}) => dueOn ?? []),
-      [ruleDueOn, ruleDueOn],
+      ['2027-01-25', '2027-01-25'],
     )
   }
-  await assertDueDates('2027-02-13')
+  await assertDueDates()
   for (const [path, name] of Object.entries({correction: 'draftIssuedOn', 'report/draft-letter/correction': 'onDay'})) {
     const {form} = await readPageJson(chief, `${address}/${path}`)
     const typed = Object.fromEntries(form.list.map((it: {name: string; value: string}) => [it.name, it.value ?? '']))
@@ -397,5 +397,24 @@ test('the first letter and a further letter treat their stated due dates alike, 
     t.is((await chief.client.post(`${address}/${path}`, {...input, responseDueOn: ''})).status, 422, path)
     await postAndAssertAccepted(t, chief, `${address}/${path}`, input)
   }
-  await assertDueDates('2027-02-14')
+  await assertDueDates()
+})
+
+test('the check of an agency’s response follows a correction of the due date alone', async (t) => {
+  const {deps, chief, address, engagement} = await setUp(t)
+  const letter = {onDay: '14/1/2570', responseDueOn: '25/1/2570', letter: 'มห 1'}
+  await postAndAssertAccepted(t, chief, `${address}/draft-report`, {
+    ...letter,
+    version: String((await engagement()).version),
+  })
+  const listDueDates = async (options: {full?: true} = {}) =>
+    (await checkAndListRuleResults({deps}, 'comptroller-general/finding-responded', options)).flatMap(
+      ({dueOn}) => dueOn ?? [],
+    )
+  t.deepEqual(await listDueDates({full: true}), ['2027-01-25'])
+  const {form} = await readPageJson(chief, `${address}/correction`)
+  const typed = Object.fromEntries(form.list.map((it: {name: string; value: string}) => [it.name, it.value ?? '']))
+  const input = {...typed, responseDueOn: '1/3/2570', reason: 'ขยายเวลา', version: String(form.version)}
+  await postAndAssertAccepted(t, chief, `${address}/correction`, input)
+  t.deepEqual(await listDueDates(), ['2027-03-01'])
 })

@@ -1,7 +1,7 @@
 // The duties that can recur for one finding: follow-ups, reports to the Auditor General, and the agency's responses.
 import type {Occurrence} from '#core/rules'
 import {buildNumberedOccurrenceLabel, type IntervalOccurrence, listDutyIntervals} from '#modules/compliance'
-import {bangkokDay, type Day} from '#thai'
+import {bangkokDay, type Day, daysBetween} from '#thai'
 import {isAuditorGeneralDemand} from '../others/others.ts'
 import type {ExternalAuditorReplyTable} from '../tables.ts'
 import {countsAsRequiredFollowUp, type FindingComplianceData, type StoredFollowUpStep} from './rule-subject.store.ts'
@@ -89,24 +89,42 @@ function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): I
 }
 
 /**
+ * Counts the days that the letter of the date `from` gave the agency to respond, or returns 0 if they are not recorded.
+ * An amendment overwrites a finding's own due date, so afterwards only that of the audit's first letter is known.
+ */
+export function countDaysInLetter(
+  finding: FindingComplianceData,
+  steps: readonly StoredFollowUpStep[],
+  from: Day | null,
+): number {
+  if (from === null) return 0
+  const isAmendedSince = steps.some(({kind, onDay}) => kind === 'amended' && onDay > from)
+  const isFirstLetter = finding.letterId === null && from === finding.issuedOn
+  const dueOn = (isAmendedSince ? null : finding.answerDueOn) ?? (isFirstLetter ? finding.responseDueOn : null)
+  return dueOn !== null && dueOn >= from ? Math.max(1, daysBetween(from, dueOn)) : 0
+}
+
+/**
  * Lists the periods in which the agency must respond to a finding. An amendment restarts the response period, and a
  * closure ends the duty to respond. In both cases, a deadline that had already passed without a response remains a
  * breach.
  */
 export function listAgencyResponsePeriods(
-  {issuedOn, reissuedOn, respondedOn, closedOn}: FindingComplianceData,
+  finding: FindingComplianceData,
   steps: readonly StoredFollowUpStep[],
   today: Day,
-  deadlineAfter: (issuedOn: Day) => Day | null,
+  findDeadline: (facts: {issuedOn: Day; daysInLetter: number}) => Day | null,
 ): Occurrence[] {
+  const {issuedOn, reissuedOn, respondedOn, closedOn} = finding
   if (issuedOn === null) return []
   const reissues = steps
     .filter(({kind, onDay}) => kind === 'amended' && onDay <= (reissuedOn ?? '') && onDay <= today)
     .map(({onDay}) => onDay)
   const periods = [issuedOn, ...reissues].flatMap((from, index): Omit<Occurrence, 'key' | 'name'>[] => {
     const endedOn = reissues[index] ?? (respondedOn === null ? closedOn : null)
-    if (endedOn !== null && endedOn <= today && (deadlineAfter(from) ?? endedOn) < endedOn)
-      return [{facts: {issuedOn: from, respondedOn: null, closedOn: null}, hasLapsed: true}]
+    const period = {issuedOn: from, daysInLetter: countDaysInLetter(finding, steps, from)}
+    if (endedOn !== null && endedOn <= today && (findDeadline(period) ?? endedOn) < endedOn)
+      return [{facts: {...period, respondedOn: null, closedOn: null}, hasLapsed: true}]
     return index === reissues.length ? [{facts: {}}] : []
   })
   return periods.map((each, index) => ({

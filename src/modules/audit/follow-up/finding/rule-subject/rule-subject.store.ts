@@ -1,7 +1,8 @@
 // Loads the facts about findings that the compliance rules check, with a constant number of queries per batch.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
-import {type Database, inBatches, type Reader, type RecordBatchSelector, readInBatches} from '#core'
+import {type Database, inBatches, type Reader, type RecordBatchSelector, type RecordedEvent, readInBatches} from '#core'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {followUpNotWithdrawnCondition, omitWithdrawnFollowUpSteps} from '../follow-up/follow-up.store.ts'
 import {
@@ -23,7 +24,14 @@ const findings = (db: Reader) =>
     .selectFrom('finding')
     .select(['id', 'unitId', 'number', 'title', 'issuedOn', 'dueOn', 'respondedOn', 'lastFollowedUpOn', 'closedOn'])
     .select(['closureVerified', 'reissuedOn', 'engagementId', 'source', 'receivedOn', 'agencyId'])
-    .select(['doneReportedOn', 'verifiedOn', 'recordedAt'])
+    .select(['doneReportedOn', 'verifiedOn', 'recordedAt', 'answerDueOn', 'letterId'])
+    .select((query) =>
+      query
+        .selectFrom('engagement')
+        .select('responseDueOn')
+        .whereRef('engagement.id', '=', 'finding.engagementId')
+        .as('responseDueOn'),
+    )
     .select(parts.map((part) => isWritten(part).as(part)))
     .orderBy('id')
 
@@ -50,6 +58,15 @@ export async function loadFindingComplianceData(
 
 const isIssued = (where: ExpressionBuilder<Database, 'finding'>): Expression<SqlBool> =>
   where.and([where('issuedOn', 'is not', null), where('state', '<>', 'withdrawn')])
+
+export async function listIssuedFindingIdsOfEngagements(
+  db: Reader,
+  events: readonly RecordedEvent[],
+): Promise<string[]> {
+  const issued = db.selectFrom('finding').select('id').where(isIssued)
+  const changed = new Set(events.map(({subjectId}) => subjectId))
+  return pluckIds(await readInBatches(changed, (ids) => issued.where('engagementId', 'in', ids)))
+}
 
 type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn' | 'wasDueOn'>
 type Step = FollowUpFacts & Pick<FollowUpTable, 'returned' | 'percent'>

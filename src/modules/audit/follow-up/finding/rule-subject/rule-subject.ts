@@ -1,11 +1,13 @@
-import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
+import {type RuleFunctionDefinition, type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
+import {addDays, type Day} from '#thai'
 import {earliestKnownDate, type FindingCompletionDates} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findLastReplyToExternalAuditor, isAuditorGeneralDemand} from '../others/others.ts'
 import {findFormToFixFindingBreach} from './resolving-forms.ts'
 import {
+  countDaysInLetter,
   findingComplianceRuleIds,
   findingPartsRuleId,
   findingSubjectName,
@@ -19,13 +21,30 @@ import {
   findingCompletionOnDate,
   findingStatusOnDate,
   listFollowUpAndReplyDates,
+  listIssuedFindingIdsOfEngagements,
   loadFindingComplianceData,
   loadFollowUpStepsByFinding,
 } from './rule-subject.store.ts'
 
+/** The last day for an agency's response. `stated` is the period that the letter gave, or 0 if none is recorded. */
+const responseDeadline: RuleFunctionDefinition = {
+  gives: 'date',
+  params: {
+    than: {from: 'fact', type: 'date'},
+    days: {from: 'parameter', type: 'int'},
+    stated: {from: 'fact', type: 'int'},
+  },
+  words: {
+    th: 'วันที่กำหนดในหนังสือ หรือ {{days}} วันนับจาก{{than}}',
+    en: 'the date in the letter, or else {{days}} days after the {{than}}',
+  },
+  compute: ({than, days, stated}) => addDays(than as Day, Number(stated) || Number(days)),
+}
+
 const auditFinding: Subject = {
   name: findingSubjectName,
   label: {th: 'ข้อตรวจพบ', en: 'audit finding'},
+  terms: {responseDeadline},
   facts: {
     ...recurringDutyDateFields,
     foundBy: {
@@ -48,6 +67,11 @@ const auditFinding: Subject = {
     ownerNamed: {type: 'flag', label: {th: 'การระบุผู้รับผิดชอบแก้ไข', en: 'an owner of the action is named'}},
     issuedOn: {type: 'date', label: {th: 'วันที่แจ้งข้อตรวจพบแก่หน่วยรับตรวจ', en: 'day the finding was issued'}},
     dueOn: {type: 'date', plan: true, label: {th: 'วันกำหนดแก้ไขแล้วเสร็จ', en: 'day the action is due'}},
+    daysInLetter: {
+      type: 'int',
+      absent: 0,
+      label: {th: 'จำนวนวันที่หนังสือกำหนดให้ชี้แจง', en: 'days that the letter gave for the response'},
+    },
     respondedOn: {type: 'date', label: {th: 'วันที่หน่วยรับตรวจชี้แจง', en: 'day the auditee responded'}},
     lastFollowedUpOn: {type: 'date', label: {th: 'วันที่ติดตามผลครั้งล่าสุด', en: 'day of the last follow-up'}},
     completedOn: {type: 'date', label: {th: 'วันที่แก้ไขแล้วเสร็จ', en: 'day the action was completed'}},
@@ -112,6 +136,7 @@ export const findingRuleSubject: RuleSubject = {
           isImported: row.engagementId === null && !isFromOtherBody(row),
           ...buildFindingPartFacts(row),
           issuedOn: issuedOn(row, on),
+          daysInLetter: countDaysInLetter(row, steps, issuedOn(row, on)),
           respondedOn: row.respondedOn,
           demandReceivedOn,
           demandRepliedOn: findLastReplyToExternalAuditor(sent)?.sentOn ?? null,
@@ -128,14 +153,15 @@ export const findingRuleSubject: RuleSubject = {
             ...period,
             deadlineAfter: (countsFrom) => dueOn('demandReport', {countsFrom}),
           }),
-          [findingComplianceRuleIds.response]: listAgencyResponsePeriods(row, steps, today, (day) =>
-            dueOn('response', {issuedOn: day}),
+          [findingComplianceRuleIds.response]: listAgencyResponsePeriods(row, steps, today, (facts) =>
+            dueOn('response', facts),
           ),
         },
       }
     })
   },
   turningDays: listFollowUpAndReplyDates,
+  touchedBy: {hears: ['Engagement'], ids: listIssuedFindingIdsOfEngagements},
   mend: findFormToFixFindingBreach,
 }
 
