@@ -90,6 +90,7 @@ export {
   listCurrentAndFormerNames,
   listNameKeys,
   mentionsName,
+  nameWithoutAnyTitle,
   nameWithoutTitle,
   normalisePersonName,
 } from './same-name.ts'

@@ -5,7 +5,7 @@ import {englishTitlePattern, findLatinNameMentions, isLatinWord} from './english
 import {findOtherScriptMentions, isSameNameInOtherScript} from './other-script.ts'
 import {toDomesticPhoneDigits} from './phone.ts'
 import {buildPhrasePattern, listCharactersExceptSeparators, redactionMark} from './phrases.ts'
-import {nameWithoutTitle} from './same-name.ts'
+import {nameWithoutAnyTitle} from './same-name.ts'
 import {addressPattern, isEverydayThaiWord, thaiTitlePattern as title} from './thai-names.ts'
 import {thaiWordSegmenter} from './word-breaks.ts'
 
@@ -47,7 +47,7 @@ const wholeValuePatterns = (text: string | null | undefined): MentionPattern[] =
   listCharactersExceptSeparators(text ?? '').length >= minStandaloneLength ? [certain(`(${literal(text ?? '')})`)] : []
 
 const looseTitle = new RegExp(`^\\s*(?:คุณ\\s+|${englishTitlePattern}\\s*(?=\\S))`, 'i')
-const wordsOfName = (name: string) => nameWithoutTitle(name.replace(looseTitle, '').replaceAll(',', ' ')).split(' ')
+const wordsOfName = (name: string) => nameWithoutAnyTitle(name.replace(looseTitle, '').replaceAll(',', ' ')).split(' ')
 
 const isSearchable = (word: string) => listCharactersExceptSeparators(word).length > 1
 const listThaiWords = (words: readonly string[]) =>

@@ -31,6 +31,16 @@ const trailingDegrees = /(?:(?:, ?| )(?:Ph\.? ?D|Ed\.?D|M\.?D|D\.?D\.?S|D\.?V\.?
 const removeAllEnglishTitles = (name: string): string =>
   cleanText(name).replace(leadingEnglishTitles, '').replace(trailingDegrees, '')
 
+const leadingThaiTitles =
+  /^(?:(?:ดร|[ผร]?ศ|นพ|พญ|ทพญ?|ภ[กญ]|นสพ|สพญ)\. ?|(?:(?:ทันต|สัตว)?แพทย์|เภสัชกร|(?:ผู้ช่วย|รอง)?ศาสตราจารย์|อาจารย์)(?:หญิง)? ?)+/
+
+/** Like `nameWithoutTitle`, but also removes academic and medical titles if a full name remains. It is not for storing. */
+export function nameWithoutAnyTitle(name: string): string {
+  const rest = nameWithoutTitle(removeAllEnglishTitles(name))
+  const bare = leadingThaiTitles.test(rest) ? nameWithoutTitle(rest.replace(leadingThaiTitles, '')) : rest
+  return bare.includes(' ') ? bare : nameWithoutTitle(name)
+}
+
 /** Whether two names match and at least one is a full name. A single word is not enough to identify a person. */
 export function isSameFullName(name: string, other: string): boolean {
   if (!isSameName(name, other)) return false

@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {nameWithoutTitle} from '#thai'
+import {nameWithoutAnyTitle, nameWithoutTitle} from '#thai'
 
 declare module '#core' {
   interface Permissions {
@@ -167,10 +167,12 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (actor.officialId === null) {
     // An HR account may predate the register and never be linked to its owner's file, so the user's own file is
     // recognised by name.
-    const [firstName = '', ...surname] = nameWithoutTitle(actor.name).split(' ')
-    const ownName = {firstName, surname: surname.join(' ')}
-    if (has(...personnelRegisterRoles)) forbid('correct', 'Official', ownName)
-    if (has('hr-head')) forbid('edit', 'OfficialFamily', ownName)
+    for (const name of new Set([nameWithoutTitle(actor.name), nameWithoutAnyTitle(actor.name)])) {
+      const [firstName = '', ...surname] = name.split(' ')
+      const ownName = {firstName, surname: surname.join(' ')}
+      if (has(...personnelRegisterRoles)) forbid('correct', 'Official', ownName)
+      if (has('hr-head')) forbid('edit', 'OfficialFamily', ownName)
+    }
     return
   }
   allow(['read', 'reveal'], 'Official', {id: actor.officialId})

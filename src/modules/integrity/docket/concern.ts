@@ -3,7 +3,7 @@
 import type {Reader} from '#core'
 import {matchInterestConflicts} from '#modules/committee'
 import {listOfficialRelatives, type Relative} from '#modules/personnel'
-import {buildNormalisedSearchText, type Day, isSameFullName, nameWithoutTitle} from '#thai'
+import {buildNormalisedSearchText, type Day, isSameFullName, nameWithoutAnyTitle} from '#thai'
 import type {CaseManagerRole} from './docket.ts'
 import type {Dossier} from './dossier.ts'
 import type {DocketAccessBarTable, PersonReference} from './tables.ts'
@@ -50,7 +50,7 @@ const normalisedNameCache = new WeakMap<object, string>()
 /** Whether a person's full name occurs in a text normalised by `buildNormalisedSearchText`. A one-word name never matches. */
 export function mentionsFullName(written: string, person: {name: string}): boolean {
   if (!normalisedNameCache.has(person)) {
-    const bare = nameWithoutTitle(person.name)
+    const bare = nameWithoutAnyTitle(person.name)
     normalisedNameCache.set(person, bare.includes(' ') ? buildNormalisedSearchText(bare) : '')
   }
   const name = normalisedNameCache.get(person)

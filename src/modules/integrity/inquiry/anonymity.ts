@@ -1,7 +1,7 @@
 // Finds the people whom a text for the accused identifies, without opening the complainant's sealed identity. A witness
 // is refused. Any other name or contact detail needs the officer's confirmation.
 import type {Problem} from '#lib'
-import {arabicDigits, buildNormalisedSearchText, cleanText, nameWithoutTitle} from '#thai'
+import {arabicDigits, buildNormalisedSearchText, cleanText, nameWithoutAnyTitle} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
 import {buildInquiryProblem} from './appointees.ts'
 import {filterStepsByKind} from './members.ts'
@@ -34,7 +34,7 @@ function extractNames(text: string): string[] {
         entry,
       ),
     ),
-  ].map(nameWithoutTitle)
+  ].map(nameWithoutAnyTitle)
 }
 
 /**
@@ -43,7 +43,7 @@ function extractNames(text: string): string[] {
  */
 function removeAccusedDetails({accused}: Dossier, text: string): string {
   const own = accused
-    .flatMap(({name, post, agency}) => [name, nameWithoutTitle(name), post ?? '', agency ?? ''])
+    .flatMap(({name, post, agency}) => [name, nameWithoutAnyTitle(name), post ?? '', agency ?? ''])
     .filter(Boolean)
   return own.reduce((rest, each) => rest.replaceAll(cleanText(each), '|'), cleanText(text))
 }
@@ -57,7 +57,7 @@ export const listKnownNames = (dossier: Dossier): string[] =>
 
 export const removeKnownPeople = (dossier: Dossier, text: string): string =>
   listKnownNames(dossier)
-    .flatMap((name) => [cleanText(name), nameWithoutTitle(name)])
+    .flatMap((name) => [cleanText(name), nameWithoutAnyTitle(name)])
     .filter(Boolean)
     .reduce((rest, name) => rest.replaceAll(name, '|'), removeAccusedDetails(dossier, text))
 
@@ -70,7 +70,7 @@ export function findUnknownPerson(dossier: Dossier, text: string): string | unde
 /** Returns the name, position or address of a witness in the docket, if the text contains one. */
 function findWitnessMention(dossier: Dossier, text: string): string | undefined {
   const heard = filterStepsByKind(dossier, 'statement').flatMap(({details}) => details.witness ?? [])
-  const names = [...heard.map(({name}) => nameWithoutTitle(name)), ...extractNames(dossier.docket.witnesses ?? '')]
+  const names = [...heard.map(({name}) => nameWithoutAnyTitle(name)), ...extractNames(dossier.docket.witnesses ?? '')]
   const rest = removeAccusedDetails(dossier, text)
   const firstNames = [...rest.matchAll(titledNamePattern)].map(([, thai, latin]) => thai ?? latin)
   const written = buildNormalisedSearchText(rest)

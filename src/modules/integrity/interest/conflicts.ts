@@ -3,7 +3,7 @@
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import type {InterestConflictFinder} from '#services/interests'
 import {readSetting} from '#services/settings'
-import {addMonths, buildNormalisedSearchText, nameWithoutTitle} from '#thai'
+import {addMonths, buildNormalisedSearchText, nameWithoutAnyTitle} from '#thai'
 import {selectUnwithdrawnGifts} from '../gift/gift.store.ts'
 import {listInterestsOfOfficials} from './interest.store.ts'
 
@@ -11,7 +11,7 @@ const legalForms = /^(บริษัท|ห้างหุ้นส่วน(�
 
 /** Normalises a name for comparison by removing a person's title or a business's legal form. */
 const normalisePartyName = (name: string): string =>
-  buildNormalisedSearchText(nameWithoutTitle(name)).replace(legalForms, '')
+  buildNormalisedSearchText(nameWithoutAnyTitle(name)).replace(legalForms, '')
 
 /** The minimum length of a name that is searched for in free text. A shorter name would match inside other words. */
 const minSearchableNameLength = 8

@@ -8,7 +8,7 @@ import {
   type EditableDocument,
   editDocumentWordingPath,
 } from '#services/documents'
-import {nameWithoutTitle} from '#thai'
+import {nameWithoutAnyTitle} from '#thai'
 import {findReadableDocket} from '../docket/access.store.ts'
 import {docketStepById, docketSteps, loadDossier} from '../docket/docket.store.ts'
 import {buildDocketRecordReference, docketPath, docketStepPath, docketStepSubject} from '../docket/docket.ts'
@@ -98,7 +98,7 @@ function privateValues(dossier: Dossier, text: string): string[] {
   const passages = [docket.what, docket.whenWhere, docket.evidence, ...allSteps.map(({words}) => words)]
   return [
     ...listMentionedPeople(dossier, text),
-    ...people.flatMap(({name}) => nameWithoutTitle(name).split(' ')),
+    ...people.flatMap(({name}) => nameWithoutAnyTitle(name).split(' ')),
     ...accused.flatMap(({post, agency}) => [post, agency]),
     ...[docket.reference, docket.title, docket.against, docket.letter],
     ...allSteps.map(({letter}) => letter),
