@@ -1,7 +1,9 @@
 // Helpers shared by all pages of a meeting.
+
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, orNotFound} from '#lib'
 import {type Ctx, idParam, type Option, type PageViewerContextWithActor} from '#web'
+import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
@@ -33,3 +35,6 @@ export const buildMemberSelectOptions = (seats: readonly {id: string; name: stri
 
 export const parseOptionalId = (value: unknown): string | null =>
   typeof value === 'string' && idPattern.test(value) ? value : null
+
+/** Returns the rules of the meeting's kind of committee that were in force on the meeting's date. */
+export const meetingRequirements = (row: MeetingRow) => committeeRequirementsOn(row.committeeKind, row.heldOn)
