@@ -70,3 +70,4 @@ export {type AssertSchemaAccepts, createImmutableJsonReader, type Json, readJson
 export {moveSystemTime, systemNow, toComputerTime} from './system-time.ts'
 export {storeTemporarily, TemporaryDiskFullError, withTemporaryFile} from './temporary-file.ts'
 export {hashToken, newToken} from './tokens.ts'
+export {truncateWithEllipsis} from './truncate.ts'

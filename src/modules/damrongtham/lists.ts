@@ -1,5 +1,7 @@
 // The centre's configurable lists of channels, topics, importance levels and places, which are stored as settings.
+
 import type {Reader} from '#core'
+import {truncateWithEllipsis} from '#lib'
 import {readSettings} from '#services/settings'
 import type {Day} from '#thai'
 
@@ -15,7 +17,9 @@ export async function loadCentreOptionLists(db: Reader, day: Day) {
     importances: setting('centre.importances'),
     /** Each line of the setting names a district, followed by its subdistricts. */
     places: setting('centre.places').map((line) => {
-      const [district = '', ...subdistricts] = line.split(/[\s:,]+/).flatMap((name) => name.slice(0, 60) || [])
+      const [district = '', ...subdistricts] = line
+        .split(/[\s:,]+/)
+        .flatMap((name) => truncateWithEllipsis(name, 60) || [])
       return {district, subdistricts}
     }),
   }

@@ -1,6 +1,8 @@
 // An assignment is what a committee asks of a unit or person: to carry out a resolution's task, or to answer an
 // oversight letter.
+
 import type {Role} from '#core'
+import {truncateWithEllipsis} from '#lib'
 import type {OversightLetterTable} from '../oversight/tables.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 
@@ -29,8 +31,7 @@ export const isLetterClosed = (letter: Pick<OversightLetterTable, 'answeredOn' |
 
 /** Collapses text to one line, and truncates it with an ellipsis at `maxLength` characters. */
 export function truncateToOneLine(text: string, maxLength = 120): string {
-  const line = text.replace(/\s+/g, ' ')
-  return line.length > maxLength ? `${line.slice(0, maxLength - 1).toWellFormed()}…` : line
+  return truncateWithEllipsis(text.replace(/\s+/g, ' '), maxLength)
 }
 
 type Request = Pick<ResolutionTaskTable, 'resolutionId' | 'what' | 'dueOn'>

@@ -2,7 +2,7 @@
 // file. It is derived on reading, so a corrected or removed degree leaves no stale value.
 
 import {type Reader, translator} from '#core'
-import {pluckIds} from '#lib'
+import {pluckIds, truncateWithEllipsis} from '#lib'
 import {arabicDigits} from '#thai'
 import {loadValidEntriesByOfficial} from './entry.store.ts'
 import type {PersonnelEntry} from './entry.ts'
@@ -46,10 +46,13 @@ export function formatHighestEducation(freeText: string | null, degrees: readonl
   const highest = degrees.toSorted((a, b) => getDegreeRank(b) - getDegreeRank(a)).at(-1)
   if (!highest) return freeText
   const {educationLevel, degree} = highest.details
-  const name = `${translator('th')(`entry.value.educationLevel.${educationLevel}`)} ${degree}`.slice(0, maxLength)
+  const name = truncateWithEllipsis(
+    `${translator('th')(`entry.value.educationLevel.${educationLevel}`)} ${degree}`,
+    maxLength,
+  )
   if (freeText === null) return name
   const typedRank = getTextRank(freeText)
-  if (typedRank < 0) return `${name} / ${freeText}`.slice(0, maxLength)
+  if (typedRank < 0) return truncateWithEllipsis(`${name} / ${freeText}`, maxLength)
   return typedRank <= getDegreeRank(highest) ? freeText : name
 }
 

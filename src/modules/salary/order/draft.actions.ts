@@ -1,6 +1,6 @@
 // Drafts salary orders. Each department gets its own order, so that no department learns another's pay.
 import {type Tx, translator} from '#core'
-import {invalid} from '#lib'
+import {invalid, truncateWithEllipsis} from '#lib'
 import {
   draftSalaryIncreaseOrder,
   loadUnitDirectoryOnDate,
@@ -69,7 +69,7 @@ export async function createSalaryOrderDrafter(tx: Tx, round: SalaryRoundTable) 
       ...heading,
       ...{kind, effectiveOn, correctsOrderId, lines, unitId: round.unitId, salaryRoundId: round.id},
       issuer: units.get(round.unitId)?.name ?? '',
-      subject: `${correctsOrderId ? t('salaryRound.order.amending', {what}) : what} (${pool.name.slice(0, 110)})`,
+      subject: `${correctsOrderId ? t('salaryRound.order.amending', {what}) : what} (${truncateWithEllipsis(pool.name, 110)})`,
       terms: {...terms, poolId: pool.id, department: pool.name, roundOn: round.effectiveOn, period: {from, to}, pay},
     })
     const named = problems.slice(0, maxNamed).map(({officialId, problems: found}) => {

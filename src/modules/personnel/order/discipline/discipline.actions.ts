@@ -1,5 +1,5 @@
 import type {Deps, Tx} from '#core'
-import {conflict, Refusal} from '#lib'
+import {conflict, Refusal, truncateWithEllipsis} from '#lib'
 import {
   formatDocumentNumber,
   issueRegisterNumber,
@@ -26,7 +26,7 @@ const kind = 'penalty'
 
 const toSignerColumns = ([signer = '', ...post]: readonly string[]) => ({
   signedByName: signer.replace(/^\(|\)$/g, ''),
-  signedByPost: post.join(' ').slice(0, 200),
+  signedByPost: truncateWithEllipsis(post.join(' '), 255),
 })
 
 /** Follows a signer who was corrected in the docket. The calling code must have checked the permission. */
