@@ -139,6 +139,13 @@ export class SimulatedOffice {
     return this.#signIn(person.accountId)
   }
 
+  /** Restores a backup. That ends every session, so everybody signs in again. */
+  async restore(): Promise<void> {
+    await this.program.restore()
+    this.#cookies.clear()
+    this.note('restore')
+  }
+
   /** Opens a session. Skips the password, because hashing it would take longer than the day's work. */
   async #signIn(id: string): Promise<Client> {
     const {deps, nobody} = this.program

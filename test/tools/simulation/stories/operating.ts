@@ -20,6 +20,5 @@ export const administratorStory: Story = async function* (office, dice, year) {
   // Sometimes test the restore on 20 September. On that date, the backup contains personnel orders and handovers that
   // have not taken effect yet.
   yield dice.pick([workDayAfter(office.today), dayInFiscalYear(year, '09-20')])
-  await program.restore()
-  office.note('restore')
+  await office.restore()
 }
