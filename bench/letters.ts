@@ -1,27 +1,18 @@
 // Prints the salary letters of 5,000 officials on a real server, in every way that HR can. It measures the server's peak
 // memory, and the longest wait of another person's page meanwhile. The orders are downloaded too.
-import {deepEqual, equal} from 'node:assert/strict'
-import {spawn} from 'node:child_process'
-import {once} from 'node:events'
+
 import {mkdtempDisposableSync, writeFileSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
-import type {ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {setUpLargeSalaryOffice} from '../test/support/modules/salary/large-round.ts'
+import {spawnBenchServer} from './people/spawn-server.ts'
+import {runTeardowns, t} from './people/test-context.ts'
 import {createCpuTimeReader, peakMegabytes, pidWithChildren} from './people/usage.ts'
-import {readAllocatorEnv} from './people/version.ts'
-import {reportBenchmark, reportDuration, reportMemory, startFlags} from './ratio.ts'
+import {reportBenchmark, reportDuration, reportMemory} from './ratio.ts'
 
-const root = join(import.meta.dirname, '..')
 const officials = Number(process.argv[2] ?? 5000)
-const teardowns: (() => unknown)[] = []
-const t = {
-  teardown: (close: () => unknown) => teardowns.push(close),
-  is: equal,
-  deepEqual,
-} as unknown as ExecutionContext
 
 using folder = mkdtempDisposableSync(join(tmpdir(), 'mukda-bench-'))
 const office = await setUpLargeSalaryOffice(t, officials - 7)
@@ -33,17 +24,11 @@ await sql`vacuum into ${join(folder.path, 'mukda.db')}`.execute(db)
 const secretFile = join(folder.path, 'keys')
 const secret = Object.entries(keys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
 writeFileSync(secretFile, secret.join(''), {mode: 0o600})
-for (const close of teardowns.reverse()) await close()
+await runTeardowns()
 
-const settings = {DATA_DIR: folder.path, SECRET_FILE: secretFile, PORT: '0', PROCESSES: '1', LOG_LEVEL: 'warn'}
-const server = spawn(process.execPath, [...startFlags, 'bench/people/server.ts', clock.today()], {
-  cwd: root,
-  env: {...readAllocatorEnv(root), ...process.env, ...settings, BACKUP_DIR: 'off', LIBREOFFICE: 'off'},
-  stdio: ['ignore', 'pipe', 'inherit'],
-})
+const server = await spawnBenchServer({DATA_DIR: folder.path, SECRET_FILE: secretFile}, clock.today())
 try {
-  const [output] = await once(server.stdout, 'data')
-  const origin = /http:\S+/.exec(String(output))?.[0] ?? ''
+  const {origin} = server
 
   async function send(path: string, {method = 'GET', cookie = office.hr.cookie} = {}): Promise<Response> {
     const response = await fetch(origin + path, {method, headers: {origin, cookie: cookie ?? ''}})
@@ -82,9 +67,9 @@ try {
     throw new Error('The job did not finish')
   }
 
-  const readPeak = () => peakMegabytes(pidWithChildren(Number(server.pid)))
+  const readPeak = () => peakMegabytes(pidWithChildren(server.pid))
   // Wait until the warm-up and the jobs of the first start have ended.
-  const readCpuMs = createCpuTimeReader([Number(server.pid)])
+  const readCpuMs = createCpuTimeReader([server.pid])
   for (let before = Number.NEGATIVE_INFINITY; readCpuMs() - before > 250; await pause(5000)) before = readCpuMs()
   await openOtherPage()
   reportMemory('the idle server', readPeak())
@@ -102,6 +87,5 @@ try {
   })
   reportMemory('the server after the orders', readPeak())
 } finally {
-  server.kill()
-  await once(server, 'exit')
+  await server.stop()
 }

@@ -1,17 +1,11 @@
 // Benchmarks a salary round with 5,000 officials in one pool. It times the preview of a changed percentage, which HR
 // repeats many times, and each step of the round.
-import {deepEqual, equal} from 'node:assert/strict'
-import type {ExecutionContext} from 'ava'
+
+import {equal} from 'node:assert/strict'
 import {setUpLargeSalaryOffice} from '../test/support/modules/salary/large-round.ts'
 import {ratesWithinBudget} from '../test/support/modules/salary/salary.ts'
+import {runTeardowns, t} from './people/test-context.ts'
 import {median, reportBenchmark, reportDuration} from './ratio.ts'
-
-const teardowns: (() => unknown)[] = []
-const t = {
-  teardown: (close: () => unknown) => teardowns.push(close),
-  is: equal,
-  deepEqual,
-} as unknown as ExecutionContext
 
 async function timeOf(act: () => Promise<unknown>): Promise<number> {
   const start = performance.now()
@@ -52,4 +46,4 @@ const {previewMs, msByStep} = await measure(officials)
 const detail = `${officials} officials`
 reportBenchmark({name: 'a changed percentage, ms', ratio: previewMs, limit: 200, atLeast: false, detail})
 for (const [step, ms] of Object.entries(msByStep)) reportDuration(step, ms)
-for (const close of teardowns.reverse()) await close()
+await runTeardowns()

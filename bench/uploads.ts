@@ -1,6 +1,6 @@
 // Measures the server's peak memory while scans of 25 MB are added to personnel files: one scan, 20 scans in one form,
 // and four such forms at once. It needs 5 GB of free space in the temporary folder.
-import {spawn} from 'node:child_process'
+
 import {randomBytes, randomUUID} from 'node:crypto'
 import {once} from 'node:events'
 import {mkdtempDisposableSync} from 'node:fs'
@@ -13,11 +13,10 @@ import {migrate, openDatabase} from '#core'
 import {createBenchDatabaseUrl} from './databases.ts'
 import {syntheticId} from './invented.ts'
 import {fillBenchRegister} from './officials-list/rows.ts'
+import {spawnBenchServer} from './people/spawn-server.ts'
 import {peakMegabytes, pidWithChildren} from './people/usage.ts'
-import {readAllocatorEnv} from './people/version.ts'
-import {reportBenchmark, startFlags} from './ratio.ts'
+import {reportBenchmark} from './ratio.ts'
 
-const root = join(import.meta.dirname, '..')
 const warmUpMs = 15_000
 const filler = randomBytes(25 * 1024 * 1024 - 100)
 
@@ -39,15 +38,9 @@ await migrate(db)
 const cookie = await fillBenchRegister(db, 6, [syntheticId('V', 0)])
 await db.destroy()
 
-const settings = {DATA_DIR: folder.path, DATABASE_URL: url, PORT: '0', PROCESSES: '1', LOG_LEVEL: 'warn'}
-const server = spawn(process.execPath, [...startFlags, 'bench/people/server.ts'], {
-  cwd: root,
-  env: {...readAllocatorEnv(root), ...process.env, ...settings, BACKUP_DIR: 'off', LIBREOFFICE: 'off'},
-  stdio: ['ignore', 'pipe', 'inherit'],
-})
+const server = await spawnBenchServer({DATA_DIR: folder.path, DATABASE_URL: url})
 try {
-  const [output] = await once(server.stdout, 'data')
-  const origin = /http:\S+/.exec(String(output))?.[0] ?? ''
+  const {origin} = server
   let officials = 0
 
   /** Uploads `count` files for the next official. @returns the response's status */
@@ -65,7 +58,7 @@ try {
     const statuses = await Promise.all(counts.map(upload))
     // The embedded database has one writer, and refuses a change as busy (503) after a long wait for its turn.
     if (statuses.some((status) => status !== 303 && status !== 503)) throw new Error(`The server answered ${statuses}`)
-    const megabytes = Math.round(peakMegabytes(pidWithChildren(Number(server.pid))))
+    const megabytes = Math.round(peakMegabytes(pidWithChildren(server.pid)))
     const seconds = ((performance.now() - began) / 1000).toFixed(1)
     const stored = statuses.filter((status) => status === 303).length
     return {megabytes, detail: `${megabytes} MB; ${stored} of ${counts.length} stored in ${seconds} s`}
@@ -84,5 +77,5 @@ try {
     reportBenchmark({name: `peak memory after ${name}, to that after one file`, ratio, limit, atLeast: false, detail})
   }
 } finally {
-  if (server.kill()) await once(server, 'exit')
+  await server.stop()
 }
