@@ -190,6 +190,7 @@
 -- 0204-generated-lines
 -- 0205-ledger-descriptions
 -- 0206-stated-pay-and-former-category
+-- 0207-former-response-due-date
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -1639,7 +1640,7 @@ CREATE TABLE IF NOT EXISTS follow_up (
   account_id text check (length(account_id) = 26),
   official_id text check (length(official_id) = 26),
   recorded_at text not null,
-  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), withdraws_id text check (length(withdraws_id) = 26), was_due_on text check (was_due_on like '____-__-__'), was_returned integer check (typeof(was_returned) in ('integer', 'null')), unreturned_reason text check (substr(unreturned_reason, -1) <> ' '), round_counts_from text check (round_counts_from like '____-__-__'),
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), withdraws_id text check (length(withdraws_id) = 26), was_due_on text check (was_due_on like '____-__-__'), was_returned integer check (typeof(was_returned) in ('integer', 'null')), unreturned_reason text check (substr(unreturned_reason, -1) <> ' '), round_counts_from text check (round_counts_from like '____-__-__'), was_answer_due_on text check (was_answer_due_on like '____-__-__'),
   foreign key (finding_id) references finding (id)
 ) strict;
 

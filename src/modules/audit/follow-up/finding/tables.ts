@@ -182,6 +182,8 @@ export type FollowUpTable = AuditRecordMetadataColumns & {
   percent: number | null
   newDueOn: string | null
   wasDueOn: string | null
+  /** The finding's `answerDueOn` before an amendment. */
+  wasAnswerDueOn: string | null
   returned: number | null
   wasReturned: number | null
   unreturnedReason: string | null

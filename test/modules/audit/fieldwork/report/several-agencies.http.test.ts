@@ -13,7 +13,7 @@ import {
 import {findingInput, writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {findingResponseInput} from '../../../../support/modules/audit/follow-up.ts'
 import {startTestMailServer} from '../../../../support/services/smtp.ts'
-import {checkAndListRuleResults} from '../../../../sweeps/duties/scenarios.ts'
+import {checkAndListRuleResults, setToday} from '../../../../sweeps/duties/scenarios.ts'
 
 const [treasury, land, energy] = ['คลัง', 'ที่ดิน', 'พลังงาน'].map((name) => `สำนักงาน${name}จังหวัดมุกดาหาร`) as [
   string,
@@ -417,4 +417,18 @@ test('the check of an agency’s response follows a correction of the due date a
   const input = {...typed, responseDueOn: '1/3/2570', reason: 'ขยายเวลา', version: String(form.version)}
   await postAndAssertAccepted(t, chief, `${address}/correction`, input)
   t.deepEqual(await listDueDates(), ['2027-03-01'])
+})
+
+test('an amendment does not change the deadline that an agency has already missed', async (t) => {
+  const {deps, chief, address, ofLand, sendFirst, amends, issues} = await setUp(t)
+  await sendFirst()
+  const letter = {about: ofLand, onDay: '14/1/2570', responseDueOn: '25/1/2570', letter: 'มห 2'}
+  await postAndAssertAccepted(t, chief, `${address}/report/draft-letter/sending`, letter)
+  setToday(deps, '2027-02-01')
+  await issues(await amends(ofLand))
+  const results = await checkAndListRuleResults({deps, subjectId: ofLand}, 'comptroller-general/finding-responded')
+  t.deepEqual(
+    results.map(({state, dueOn}) => `${state} ${dueOn}`),
+    ['past 2027-01-25', 'due 2027-02-16'],
+  )
 })

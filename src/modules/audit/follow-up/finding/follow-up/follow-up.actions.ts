@@ -74,7 +74,11 @@ export async function saveFollowUp(
   more: Pick<NewEvent, 'alert'> = {},
 ): Promise<string> {
   const {accountId, officialId} = tx.actor
-  const was = {wasDueOn: changes.dueOn ? finding.dueOn : null, wasReturned: finding.returned}
+  const was = {
+    wasDueOn: changes.dueOn ? finding.dueOn : null,
+    wasAnswerDueOn: changes.answerDueOn ? finding.answerDueOn : null,
+    wasReturned: finding.returned,
+  }
   const {id, payload} = await followUps.insert(tx, {
     ...step,
     ...was,

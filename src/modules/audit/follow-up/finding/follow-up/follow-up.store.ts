@@ -17,7 +17,7 @@ export const followUps = withEvents('followUp', {
   as: {returned: 'returnedAmount'},
   // Left out of the audit trail, because the event already records the type, reason, actor and previous values. A
   // withdrawn step is identified by its date and text.
-  unlogged: ['kind', 'words', 'accountId', 'officialId', 'withdrawsId', 'wasDueOn', 'wasReturned'],
+  unlogged: ['kind', 'words', 'accountId', 'officialId', 'withdrawsId', 'wasDueOn', 'wasAnswerDueOn', 'wasReturned'],
 })
 
 export const findingResponses = withEvents('findingResponse', {

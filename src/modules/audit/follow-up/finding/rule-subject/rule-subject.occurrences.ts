@@ -88,19 +88,18 @@ function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): I
   return [...occurrences.filter(({name}) => !name), ...numbered]
 }
 
-/**
- * Counts the days that the letter of the date `from` gave the agency to respond, or returns 0 if they are not recorded.
- * An amendment overwrites a finding's own due date, so afterwards only that of the audit's first letter is known.
- */
+/** Counts the days that the letter of the date `from` gave the agency to respond, or returns 0 if they are not recorded. */
 export function countDaysInLetter(
   finding: FindingComplianceData,
   steps: readonly StoredFollowUpStep[],
   from: Day | null,
 ): number {
   if (from === null) return 0
-  const isAmendedSince = steps.some(({kind, onDay}) => kind === 'amended' && onDay > from)
+  const nextAmendment = steps.find(({kind, onDay}) => kind === 'amended' && onDay > from)
   const isFirstLetter = finding.letterId === null && from === finding.issuedOn
-  const dueOn = (isAmendedSince ? null : finding.answerDueOn) ?? (isFirstLetter ? finding.responseDueOn : null)
+  const dueOn =
+    (nextAmendment ? nextAmendment.wasAnswerDueOn : finding.answerDueOn) ??
+    (isFirstLetter ? finding.responseDueOn : null)
   return dueOn !== null && dueOn >= from ? Math.max(1, daysBetween(from, dueOn)) : 0
 }
 

@@ -70,7 +70,7 @@ export async function listIssuedFindingIdsOfEngagements(
 
 type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn' | 'wasDueOn'>
 type Step = FollowUpFacts & Pick<FollowUpTable, 'returned' | 'percent'>
-export type StoredFollowUpStep = Step & Pick<FollowUpTable, 'id' | 'roundCountsFrom'>
+export type StoredFollowUpStep = Step & Pick<FollowUpTable, 'id' | 'roundCountsFrom' | 'wasAnswerDueOn'>
 
 /** Loads the follow-up steps of the findings, keyed by finding ID and sorted by date. Withdrawn steps are excluded. */
 export async function loadFollowUpStepsByFinding(db: Reader, ids: readonly string[]) {
@@ -79,6 +79,7 @@ export async function loadFollowUpStepsByFinding(db: Reader, ids: readonly strin
     const found = db
       .selectFrom('followUp')
       .select(['id', 'findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned', 'percent', 'roundCountsFrom'])
+      .select('wasAnswerDueOn')
       .where(followUpNotWithdrawnCondition)
     rows.push(...(await found.where('findingId', 'in', some).orderBy('id').execute()))
   })
