@@ -2,7 +2,7 @@ import test from 'ava'
 import {parseDocumentHtml, serialiseDocumentHtml} from '#services/documents'
 import {measurePicture} from '#services/documents/emblem/picture.ts'
 import {withDraftMark, withoutDraftMark} from '#services/documents/layout/draft-mark.ts'
-import {hasSameContent} from '#services/documents/layout/same-content.ts'
+import {hashDocumentText, hasSameContent} from '#services/documents/layout/same-content.ts'
 import {withWarningsForSigner} from '#services/documents/layout/signer-notes.ts'
 import {emptyLayoutModel, renderDocumentForArchive} from '#services/documents/layout/stationery.ts'
 import {buildWordFile} from '#services/documents/word/word.ts'
@@ -142,4 +142,13 @@ test('the notes for the signer of a memorandum come before its annex', (t) => {
     serialiseDocumentHtml(withWarningsForSigner(annexed, [{text: '', href: null, forSigner: 'คำเตือน'}])),
     /คำเตือน.*sheet-wide/,
   )
+})
+
+test('an order has not changed since its printout if only its number was filled in, also above its annex', (t) => {
+  const hashOrder = (number: string, name: string) =>
+    hashDocumentText(
+      sheet(`<p>ที่ ${number}</p><h2 class="slip-name">บัญชีรายละเอียดแนบท้ายคำสั่งจังหวัด ที่ ${number}</h2><p>${name}</p>`),
+    )
+  t.is(hashOrder('..... / .....', 'สมชาย'), hashOrder('12/2570', 'สมชาย'))
+  t.not(hashOrder('..... / .....', 'สมชาย'), hashOrder('12/2570', 'มาลี'))
 })

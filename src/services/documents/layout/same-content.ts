@@ -46,6 +46,8 @@ const signingClasses = ['letter-line', 'memo-line', 'letter-date', 'sign-line', 
 /** Whether an element holds the document's own number, date or signature. Orders and announcements use plain lines. */
 function isFilledInAtSigning(node: DocumentElement): boolean {
   if (signingClasses.some((name) => hasClass(node, name))) return true
+  // The heading of an order's annex repeats the order's number.
+  if (node.tag === 'h2') return getNodeText(node).startsWith('บัญชีรายละเอียดแนบท้ายคำสั่ง')
   if (node.tag !== 'p' || childElements(node).some(({tag}) => tag === 'strong')) return false
   const line = hasClass(node, 'paper-text') ? /^(สั่ง|ประกาศ|ให้ไว้) ณ วันที่/ : /^(วัน)?ที่ |ณ วันที่|^อนุมัติเมื่อวันที่/
   return line.test(getNodeText(node).trim())
