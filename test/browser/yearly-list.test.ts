@@ -2,9 +2,9 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
 import {findUnitByName} from '#modules/personnel'
+import {buildTestPdf, extractPdfPages} from '../support/formats/pdf.ts'
 import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson} from '../support/people.ts'
-import {sampleFileBytes} from '../support/services/files.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -59,7 +59,7 @@ test.serial('next year’s ITA disclosure list is imported from a workbook and p
   await send('เผยแพร่ต่อสาธารณะ')
   await follow('O2 ข้อมูลผู้บริหาร')
   await follow('เผยแพร่เป็นไฟล์')
-  await attach('ผู้บริหาร.pdf', sampleFileBytes.pdf)
+  await attach('ผู้บริหาร.pdf', await buildTestPdf(['Executives']))
   await send('เผยแพร่ต่อสาธารณะ')
 
   const citizen = await visitor()
@@ -68,5 +68,5 @@ test.serial('next year’s ITA disclosure list is imported from a workbook and p
   await citizen.getByRole('link', {name: 'ข้อมูลผู้บริหาร'}).click()
   const download = citizen.waitForEvent('download')
   await citizen.getByRole('link', {name: 'ผู้บริหาร.pdf'}).click()
-  t.deepEqual(readFileSync(await (await download).path()), Buffer.from(sampleFileBytes.pdf))
+  t.deepEqual(await extractPdfPages(readFileSync(await (await download).path())), ['Executives'])
 })
