@@ -1,12 +1,11 @@
-import test from 'ava'
+import test, {type ExecutionContext} from 'ava'
+import {onceOf, onServer} from '../../../../support/database.ts'
 import {postAndAssertAccepted} from '../../../../support/modules/audit/audit-plans.ts'
 import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/modules/audit/engagement-walk.ts'
 import {procedureInput} from '../../../../support/modules/audit/programmes.ts'
 import {openRenderedForm, thaiText} from '../../../../support/pages/long-form.ts'
 
-const count = 70
-
-test('an engagement with 70 procedures and findings passes its combined forms with every text at full length', async (t) => {
+async function submitCombinedForms(t: ExecutionContext, count: number): Promise<void> {
   t.timeout(480_000)
   const office = await setUpEngagementWithUsers(t)
   const {deps, engagement, people} = office
@@ -36,4 +35,15 @@ test('an engagement with 70 procedures and findings passes its combined forms wi
   const orders = await deps.db.selectFrom('reportOrder').select('what').execute()
   t.is(orders.filter(({what}) => what.startsWith(thaiText(8000))).length, count)
   t.is(await (await open(chief, 'reporting')).submitAtFullLength(), 'saved')
-})
+}
+
+onceOf(test)(
+  'an engagement with 70 procedures and findings passes its combined forms with every text at full length',
+  (t) => submitCombinedForms(t, 70),
+)
+
+// The letter with 70 such findings would exceed MariaDB's default `max_allowed_packet`.
+onServer(test)(
+  'an engagement with 20 procedures and findings passes its combined forms with every text at full length',
+  (t) => submitCombinedForms(t, 20),
+)
