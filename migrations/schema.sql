@@ -1586,7 +1586,7 @@ CREATE TABLE IF NOT EXISTS finding (
   verified_on text check (verified_on like '____-__-__'),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, done_awaits_head_on text check (done_awaits_head_on like '____-__-__'), edition integer check (typeof(edition) in ('integer', 'null')), answer_due_on text check (answer_due_on like '____-__-__'), reissued_on text check (reissued_on like '____-__-__'), auditable_id text check (length(auditable_id) = 26), received_on text check (received_on like '____-__-__'), reply_due_on text check (reply_due_on like '____-__-__'), repeat_of text check (substr(repeat_of, -1) <> ' '), category text check (length(category) <= 255 and substr(category, -1) <> ' '), letter_id text check (length(letter_id) = 26),
+  version integer not null, done_awaits_head_on text check (done_awaits_head_on like '____-__-__'), edition integer check (typeof(edition) in ('integer', 'null')), answer_due_on text check (answer_due_on like '____-__-__'), reissued_on text check (reissued_on like '____-__-__'), auditable_id text check (length(auditable_id) = 26), received_on text check (received_on like '____-__-__'), reply_due_on text check (reply_due_on like '____-__-__'), repeat_of text check (substr(repeat_of, -1) <> ' '), category text check (length(category) <= 255 and substr(category, -1) <> ' '), letter_id text check (length(letter_id) = 26), letter_due_on text check (letter_due_on like '____-__-__'),
   foreign key (unit_id) references unit (id),
   foreign key (agency_id) references unit (id)
 ) strict;

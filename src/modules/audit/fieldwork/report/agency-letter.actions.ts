@@ -79,16 +79,15 @@ export async function sendFurtherDraftLetter(
   if (!unsent) throw conflict('agencyLetter.problem.nothingToSend')
   assertDraftLetterCanBeSent(unsent)
   const answerDueOn = await requireResponseDueDate(tx, deps, unsent, input)
-  const changes = {state: 'issued', issuedOn: input.onDay, answerDueOn, letterId: id} as const
+  const changes = {state: 'issued', issuedOn: input.onDay, answerDueOn, letterId: id, letterDueOn: answerDueOn} as const
   for (const row of unsent.findings)
     await findings.change(tx, await findings.locked(tx, row.id, null), changes, 'issued')
   const issued = await addToDistributionList(tx, unsent, 'draft-report', input)
   await archiveSignedDocument(tx, deps, draftReportLetter, issued, input)
 }
 
-/** Returns the due date that a further draft letter states, unless amendments have replaced it for all its findings. */
-export const findStatedResponseDueDate = ({findings: rows}: AgencyLetter): Day | null =>
-  rows.find(({edition}) => edition === null)?.answerDueOn ?? null
+/** Returns the due date that a further draft letter states. */
+export const findStatedResponseDueDate = ({findings: rows}: AgencyLetter): Day | null => rows[0]?.letterDueOn ?? null
 
 /**
  * Corrects the number and the dates of a further draft letter, and of its findings.
@@ -111,11 +110,11 @@ export const furtherDraftLetterCorrection = auditDocumentDistributions.correctio
         ? [buildFieldError('responseDueOn', 'auditCorrection.problem.answerTime')]
         : []),
     ])
-    const isRedated = onDay !== entry.sentOn || answerDueOn !== (stated ?? answerDueOn)
+    const isRedated = onDay !== entry.sentOn || answerDueOn !== stated
     if (!isRedated && letter === entry.letter) throw conflict('followUp.problem.nothingCorrected')
     await auditDocumentDistributions.change(tx, entry, {letter, sentOn: onDay}, 'corrected', {unitId, reason})
     for (const {id: findingId, edition} of isRedated ? sent.findings : []) {
-      const changes = {issuedOn: onDay, ...(edition === null && {answerDueOn})}
+      const changes = {issuedOn: onDay, letterDueOn: answerDueOn, ...(edition === null && {answerDueOn})}
       await findings.change(tx, await findings.locked(tx, findingId, null), changes, 'issue-corrected', {reason})
     }
     // The copy is drawn from the current records, so it is replaced only while they still say what the agency received.

@@ -101,7 +101,6 @@ export function agencyLetterRoutes(router: Routes, deps: Deps): void {
     page: ({letter}) => common.page(letter),
     // As for the first letter, the due date is the one that the letter states, and does not move with the letter's date.
     fields: {...fields, responseDueOn: engagementCorrectionFields.responseDueOn, reason: correctionReason},
-    adapt: ({letter}) => (findStatedResponseDueDate(letter) ? {} : {responseDueOn: null}),
     values: ({entry, letter}) => ({
       onDay: entry.sentOn,
       letter: entry.letter,

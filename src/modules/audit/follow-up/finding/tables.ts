@@ -29,6 +29,7 @@ export type FindingState = 'draft' | 'issued' | 'responded' | 'in-progress' | 'c
  * - `extensionAskedOn`: the date of a pending request for an extension.
  * - `verifiedOn`: when an auditor verified the completion.
  * - `letterId`: the further draft letter that notified the agency. Null if it was the engagement's first letter.
+ * - `letterDueOn`: the due date that this further letter states. An amendment does not change it.
  * - `answerDueOn`: the due date of the agency's response, if a further letter or an amendment has set one.
  * Columns that are null until the finding is amended:
  * - `edition`: the number of the current version.
@@ -74,6 +75,7 @@ export type FindingTable = AuditRecordMetadataColumns & {
   state: FindingState
   issuedOn: string | null
   letterId: string | null
+  letterDueOn: string | null
   edition: number | null
   answerDueOn: string | null
   reissuedOn: string | null

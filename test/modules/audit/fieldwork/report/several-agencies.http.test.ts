@@ -419,16 +419,20 @@ test('the check of an agency’s response follows a correction of the due date a
   t.deepEqual(await listDueDates(), ['2027-03-01'])
 })
 
-test('an amendment does not change the deadline that an agency has already missed', async (t) => {
-  const {deps, chief, address, ofLand, sendFirst, amends, issues} = await setUp(t)
+test('a deadline that was missed before an amendment stays that of the letter, also after a correction', async (t) => {
+  const {deps, chief, address, id, add, ofLand, sendFirst, amends, issues} = await setUp(t)
+  await add({title: 'ไม่มีทะเบียนคุม', agencyId: id(land)})
   await sendFirst()
   const letter = {about: ofLand, onDay: '14/1/2570', responseDueOn: '25/1/2570', letter: 'มห 2'}
   await postAndAssertAccepted(t, chief, `${address}/report/draft-letter/sending`, letter)
   setToday(deps, '2027-02-01')
   await issues(await amends(ofLand))
-  const results = await checkAndListRuleResults({deps, subjectId: ofLand}, 'comptroller-general/finding-responded')
-  t.deepEqual(
-    results.map(({state, dueOn}) => `${state} ${dueOn}`),
-    ['past 2027-01-25', 'due 2027-02-16'],
-  )
+  const listDeadlines = async () =>
+    (await checkAndListRuleResults({deps, subjectId: ofLand}, 'comptroller-general/finding-responded')).map(
+      ({state, dueOn}) => `${state} ${dueOn}`,
+    )
+  t.deepEqual(await listDeadlines(), ['past 2027-01-25', 'due 2027-02-16'])
+  const correction = {...letter, responseDueOn: '29/1/2570', reason: 'ลงวันที่ผิด'}
+  await postAndAssertAccepted(t, chief, `${address}/report/draft-letter/correction?about=${ofLand}`, correction)
+  t.deepEqual(await listDeadlines(), ['past 2027-01-29', 'due 2027-02-16'])
 })

@@ -235,7 +235,7 @@ export async function revertFindingsToDraft(tx: Tx, rows: readonly FindingTable[
     await findings.change(
       tx,
       row,
-      {state: 'draft', issuedOn: null, answerDueOn: null, letterId: null},
+      {state: 'draft', issuedOn: null, answerDueOn: null, letterId: null, letterDueOn: null},
       'issue-withdrawn',
       {reason},
     )

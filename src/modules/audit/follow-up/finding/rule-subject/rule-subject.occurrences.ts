@@ -95,11 +95,11 @@ export function countDaysInLetter(
   from: Day | null,
 ): number {
   if (from === null) return 0
-  const nextAmendment = steps.find(({kind, onDay}) => kind === 'amended' && onDay > from)
-  const isFirstLetter = finding.letterId === null && from === finding.issuedOn
-  const dueOn =
-    (nextAmendment ? nextAmendment.wasAnswerDueOn : finding.answerDueOn) ??
-    (isFirstLetter ? finding.responseDueOn : null)
+  const amendments = steps.filter(({kind}) => kind === 'amended')
+  const next = amendments.find(({onDay}) => onDay > from)
+  const isFirstLetter = next === amendments[0]
+  const amendedDueOn = next ? next.wasAnswerDueOn : finding.answerDueOn
+  const dueOn = isFirstLetter ? (finding.letterDueOn ?? finding.responseDueOn) : amendedDueOn
   return dueOn !== null && dueOn >= from ? Math.max(1, daysBetween(from, dueOn)) : 0
 }
 

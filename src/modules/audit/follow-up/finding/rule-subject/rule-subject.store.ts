@@ -24,7 +24,7 @@ const findings = (db: Reader) =>
     .selectFrom('finding')
     .select(['id', 'unitId', 'number', 'title', 'issuedOn', 'dueOn', 'respondedOn', 'lastFollowedUpOn', 'closedOn'])
     .select(['closureVerified', 'reissuedOn', 'engagementId', 'source', 'receivedOn', 'agencyId'])
-    .select(['doneReportedOn', 'verifiedOn', 'recordedAt', 'answerDueOn', 'letterId'])
+    .select(['doneReportedOn', 'verifiedOn', 'recordedAt', 'answerDueOn', 'letterDueOn'])
     .select((query) =>
       query
         .selectFrom('engagement')
