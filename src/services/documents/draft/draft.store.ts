@@ -1,4 +1,4 @@
-import type {Reader, Writer} from '#core'
+import {isDuplicateKeyError, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 import type {DocumentDraftTable} from '../tables.ts'
 
@@ -48,13 +48,23 @@ const blank = {
 }
 
 export async function saveDocumentDraft(db: Writer, {kind, subjectId}: DocumentAddress, changes: Changes) {
-  const before = await findDocumentDraft(db, {kind, subjectId})
-  if (before) await db.updateTable('documentDraft').set(changes).where('id', '=', before.id).execute()
-  else
-    await db
-      .insertInto('documentDraft')
-      .values({...blank, id: newId(), kind, subjectId, ...changes})
-      .execute()
+  if (!(await findDocumentDraft(db, {kind, subjectId})))
+    try {
+      await db
+        .insertInto('documentDraft')
+        .values({...blank, id: newId(), kind, subjectId, ...changes})
+        .execute()
+      return
+    } catch (error) {
+      // Another printout of the document has just added the row.
+      if (!isDuplicateKeyError(error)) throw error
+    }
+  await db
+    .updateTable('documentDraft')
+    .set(changes)
+    .where('subjectId', '=', subjectId)
+    .where('kind', '=', kind)
+    .execute()
 }
 
 /** Forgets the signer or the text of the printed draft, once that draft is archived. */

@@ -97,7 +97,8 @@ export async function notePrintedDraft(
   const firstPrint = wording && !printedId ? {wordingKind: wording.kind, printedId: newId()} : null
   const before = (await findDocumentDraft(deps.db, address)) ?? {printedSignerId: null, printedHash: null}
   const printedHash = sheet && isCleanCopyRequested(ctx) ? hashSheet(deps, sheet) : before.printedHash
-  if (firstPrint || printedSignerId !== before.printedSignerId || printedHash !== before.printedHash)
-    await savePrintout(ctx, deps, address, {unitId, printedSignerId, printedHash, ...firstPrint})
+  const newText = printedHash === before.printedHash ? null : {printedHash}
+  if (firstPrint || printedSignerId !== before.printedSignerId || newText)
+    await savePrintout(ctx, deps, address, {unitId, printedSignerId, ...newText, ...firstPrint})
   return wording && printedId ? listNewerDefaultNotes(ctx, deps, address, wording, printedId) : []
 }
