@@ -212,7 +212,7 @@ test('stored JSON is read with readJson, so only the listed files call JSON.pars
     'src/services/backup/sealed-file.ts',
     'src/services/documents/draft/signing.ts',
     'src/services/documents/withheld.ts',
-    'src/services/documents/word/word.worker.ts',
+    'src/services/documents/layout/output.ts',
     'src/web/http/body.ts',
     'src/web/rendering/flash.ts',
   ]
