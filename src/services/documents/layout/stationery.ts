@@ -19,7 +19,6 @@ export const emptyLayoutModel = {
     notes: [],
     actions: [],
     imprint: null,
-    isFrameOnly: false,
     address: '',
     phone: '',
   },
