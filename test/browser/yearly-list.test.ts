@@ -68,5 +68,5 @@ test.serial('next year’s ITA disclosure list is imported from a workbook and p
   await citizen.getByRole('link', {name: 'ข้อมูลผู้บริหาร'}).click()
   const download = citizen.waitForEvent('download')
   await citizen.getByRole('link', {name: 'ผู้บริหาร.pdf'}).click()
-  t.deepEqual(await extractPdfPages(readFileSync(await (await download).path())), ['Executives'])
+  t.deepEqual(await extractPdfPages(readFileSync(await (await download).path())), ['Executives\n'])
 })

@@ -57,11 +57,11 @@ test('the agency owes a response, and the team chases it once it is overdue, in 
   const id = await issued()
   const rowsOf = (...people: TestPersonWithClient[]) =>
     Promise.all(people.map(async (who) => (await readTasks(deps, who, id)).rows))
-  t.deepEqual(await rowsOf(contact, auditor), [['later auditee.task.to-answer 2027-02-09'], []])
+  t.deepEqual(await rowsOf(contact, auditor), [['later auditee.task.to-answer 2027-02-10'], []])
   await moveTo(deps, '2027-08-01')
   t.deepEqual(await rowsOf(contact, auditor, outsider, stranger), [
-    ['overdue auditee.task.to-answer 2027-02-09'],
-    ['overdue myWork.step.response 2027-02-09'],
+    ['overdue auditee.task.to-answer 2027-02-10'],
+    ['overdue myWork.step.response 2027-02-10'],
     [],
     [],
   ])
@@ -201,20 +201,20 @@ test('chasing an overdue response rests the auditors’ row for two weeks, and l
     version: String(form.version),
   })
   t.deepEqual((await readTasks(deps, auditor, id)).rows, ['later myWork.step.response 2027-08-16'])
-  t.deepEqual((await readTasks(deps, contact, id)).rows, ['overdue auditee.task.to-answer 2027-02-09'])
+  t.deepEqual((await readTasks(deps, contact, id)).rows, ['overdue auditee.task.to-answer 2027-02-10'])
 })
 
-test('the engagement page shows the response date of Today, and the later date of the letter beside it', async (t) => {
+test('the engagement page and Today show the response date of the letter', async (t) => {
   const {deps, chief, contact, issued, engagement} = await setUpAuditedAgency(t)
   const id = await issued()
   await runComplianceCheck(deps, {full: true})
-  t.deepEqual((await readTasks(deps, contact, id)).rows, ['later auditee.task.to-answer 2027-02-09'])
+  t.deepEqual((await readTasks(deps, contact, id)).rows, ['later auditee.task.to-answer 2027-02-10'])
   const {facts} = await readPageJson(chief, `/audit/engagements/${(await engagement()).id}`)
   t.like(
     facts.find(({label}: {label: string}) => label === 'ครบกำหนดชี้แจง'),
     {
-      value: '9 กุมภาพันธ์ พ.ศ. 2570',
-      note: 'หนังสือส่งร่างรายงานกำหนดไว้วันที่ 10 กุมภาพันธ์ พ.ศ. 2570',
+      value: '10 กุมภาพันธ์ พ.ศ. 2570',
+      note: null,
     },
   )
 })
