@@ -34,7 +34,10 @@ const removeAllEnglishTitles = (name: string): string =>
 const leadingThaiTitles =
   /^(?:(?:ดร|[ผร]?ศ|นพ|พญ|ทพญ?|ภ[กญ]|นสพ|สพญ)\. ?|(?:(?:ทันต|สัตว)?แพทย์|เภสัชกร|(?:ผู้ช่วย|รอง)?ศาสตราจารย์|อาจารย์)(?:หญิง)? ?)+/
 
-/** Like `nameWithoutTitle`, but also removes academic and medical titles if a full name remains. It is not for storing. */
+/**
+ * Like `nameWithoutTitle`, but also removes academic and medical titles if a full name remains. Use the result only to
+ * compare names, because stored blind indexes are built from `nameWithoutTitle`.
+ */
 export function nameWithoutAnyTitle(name: string): string {
   const rest = nameWithoutTitle(removeAllEnglishTitles(name))
   const bare = leadingThaiTitles.test(rest) ? nameWithoutTitle(rest.replace(leadingThaiTitles, '')) : rest

@@ -43,7 +43,7 @@ export type DocumentSource = {
   notes?: readonly DocumentNote[]
   /** If true, the document's pages must not change, so the warnings for the signer get a page of their own. */
   isFinal?: boolean
-  /** The kind of copy. It is marked only on a document that has a signature line. */
+  /** Adds the label 'draft' or 'unsigned copy', or removes the draft label. Ignored without a signature line. */
   copy?: keyof typeof copyMarks | undefined
 }
 
