@@ -265,3 +265,18 @@ test('roles ended by a valid suspension are not reported as lost when an unrelat
   t.is(await withdrawLatest({...desk, hr}, 'officialPosting'), 303)
   t.notRegex((await hr.get('/')).text, lostRoles)
 })
+
+test('an HR account without a link to its owner’s file cannot change the file of that name, whatever its title', async (t) => {
+  const {as, official, file} = await setUpPersonnelOrderOffice(t)
+  const {firstName, surname} = (await file()) ?? {}
+  const openForms = async (name: string) => {
+    const client = await as({roles: ['hr-head'], name})
+    return Array.fromAsync(
+      ['correction', 'entries/family/new'],
+      async (end) => (await client.get(`/personnel/officials/${official.id}/${end}`)).status,
+    )
+  }
+  for (const title of ['', 'นาง', 'ดร.', 'แพทย์หญิง'])
+    t.deepEqual(await openForms(`${title}${firstName} ${surname}`), [403, 403], title)
+  t.deepEqual(await openForms(`ดร.${firstName} สกุลอื่น`), [200, 200])
+})

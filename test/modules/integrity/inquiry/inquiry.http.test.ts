@@ -125,6 +125,16 @@ test('a charge cannot name a witness, and naming any other person requires confi
   t.deepEqual(await refused({act: 'ด่าว่านายดำ ถูกว่า', namesChecked: 'yes'}), [])
 })
 
+test('a charge cannot name a witness who has an academic title, also without the title', async (t) => {
+  const {caseOf} = await setUpDisciplinaryInquiryOffice(t)
+  const {send, take} = await caseOf('minor')
+  await take('statement', {...witnessStatementInput, name: 'ดร.สมพร เห็นจริง'})
+  const refused = async (words: string) =>
+    listInvalidFields(await send('charged', {...chargeInput, words, namesChecked: 'yes'}))
+  for (const text of ['สมพร เห็นจริงให้การว่า', 'ตามที่นางสมพร เล่า']) t.deepEqual(await refused(text), ['words'], text)
+  t.deepEqual(await refused('ตามที่พยานให้การ'), [])
+})
+
 test('a minor case needs no committee, and the accused can be recorded as not answering only after the deadline, which is extended past holidays', async (t) => {
   const {caseOf, turnTo} = await setUpDisciplinaryInquiryOffice(t)
   const {send, take, next, possible, paper, page} = await caseOf('minor')

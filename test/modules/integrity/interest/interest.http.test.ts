@@ -148,7 +148,7 @@ test('the person running a meeting is warned of members with a possible conflict
   if (!holder || !input || !longAgo || !free) throw new Error('five members')
   await declare(holder, holder.officialId)
   await declare(free, free.officialId, {party: 'ร้านอื่น'})
-  await input.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย'})
+  await input.postJson('/integrity/gifts/new', {...gift, giver: 'ดร.สมปอง ขอย้าย'})
   await longAgo.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย', receivedOn: '14/1/2569'})
   const {address: path, invite, open} = await meeting()
   await postAcceptedForm(t, secretary, `${path}/items`, {
