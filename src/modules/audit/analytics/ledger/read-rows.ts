@@ -1,7 +1,7 @@
 // Converts the rows of an uploaded table to ledger rows. No row is dropped: a cell that cannot be parsed is left empty,
 // and its text is kept separately.
 
-import {readJson} from '#lib'
+import {readJson, truncateWithEllipsis} from '#lib'
 import {formatCellAsText, packRows, rowsPerPackedBlock, type Sheet, tooManyRowsRefusal} from '#lib/sheets'
 import {
   cleanCell,
@@ -150,8 +150,7 @@ const dayField = ({values, written}: Pick<TableRow<LedgerImportField>, 'values' 
 
 /** The longest name or code. A longer cell is unreadable, and is quoted up to this length. */
 const maxTextLength = 255
-const truncate = (text: string): string =>
-  text.length > maxTextLength ? `${text.slice(0, maxTextLength - 1).toWellFormed()}…` : text
+const truncate = (text: string): string => truncateWithEllipsis(text, maxTextLength)
 
 /** Matches a long number in scientific notation, of which the spreadsheet kept only the first digits. */
 const scientificNotation = /^\d(?:[.,]\d+)?E\+\d+$/i
