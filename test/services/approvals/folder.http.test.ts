@@ -95,14 +95,15 @@ test('the upgrade encrypts the scans of folders that earlier releases stored, an
   await transact(deps, await consoleCaller(deps), async (tx) => {
     for (const subjectId of [first, second]) await storeFile(tx, {subject: 'Decision', subjectId, name, bytes})
   })
-  const alone = await folder(t)
-  await transact(alone.deps, await consoleCaller(alone.deps), (tx) =>
-    storeFile(tx, {subject: 'Decision', subjectId: requestIdFromPath(alone.papers[0] ?? ''), name, bytes}),
-  )
   async function sealedAfterJob(office: typeof deps) {
     await scheduleJob(office.db, {kind: 'files.seal'})
     await runJobs(office)
     return (await office.db.selectFrom('file').select('sealed').execute()).map(({sealed}) => sealed)
   }
-  t.deepEqual([await sealedAfterJob(deps), await sealedAfterJob(alone.deps)], [[1, 1], [0]])
+  t.deepEqual(await sealedAfterJob(deps), [1, 1])
+  const alone = await folder(t)
+  await transact(alone.deps, await consoleCaller(alone.deps), (tx) =>
+    storeFile(tx, {subject: 'Decision', subjectId: requestIdFromPath(alone.papers[0] ?? ''), name, bytes}),
+  )
+  t.deepEqual(await sealedAfterJob(alone.deps), [0])
 })
