@@ -1,10 +1,12 @@
 import test from 'ava'
-import {type Action, can, type Subject} from '#core'
+import {type Action, can, type Subject, transact} from '#core'
 import {newId} from '#lib'
 import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {findAccountActor, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session/session.store.ts'
+import {storeFile} from '#services/files'
 import {depsWithDatabase, serve} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
 import {setUpFindingResponses} from '../../support/modules/audit/answers.ts'
 import {
@@ -19,6 +21,7 @@ import {insertTestLedger} from '../../support/modules/audit/ledgers.ts'
 import {workingPaperInput} from '../../support/modules/audit/working-papers.ts'
 import {insertTestFinding} from '../../support/modules/compliance/rule-subjects.ts'
 import {downloadWorkbookAsCsv} from '../../support/modules/integrity/traces.ts'
+import {insertOfficialFromForm} from '../../support/modules/personnel/official-form.ts'
 import {
   assessorAppointmentInput,
   assessorInput,
@@ -27,7 +30,9 @@ import {
   setUpAssessmentWithAssessor,
 } from '../../support/modules/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/modules/quality/quality.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {accessByRoute} from '../../support/permissions/addresses.ts'
+import {sampleScanUpload} from '../../support/services/pen-office.ts'
 
 /** Matches the routes that an assessor may use on their own assessment. */
 const ofAssessment =
@@ -212,6 +217,21 @@ test('the day after an assessor’s access ends, pages return 403 with the end d
     t.regex(answer.text, /สิ้นสุดเมื่อ 30 มิ\.ย\. 2570/)
   }
   t.is((await then.post(`${assessment}/notes`, {words: 'พิมพ์ค้างไว้', version: '0'})).status, 403)
+})
+
+test('a former assessor still opens the files that another role allows', async (t) => {
+  const {deps, place} = await setUpAssessmentWithAssessor(t)
+  const {accountId, cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: place.provinceId})
+  await deps.db.updateTable('assessmentAssessor').set({accountId, fromDay: '2026-01-01', toDay: '2026-06-30'}).execute()
+  const official = await insertOfficialFromForm(deps, 1, place.agencyId)
+  const {name, bytes} = sampleScanUpload
+  const fileId = await transact(deps, await consoleCaller(deps), (tx) =>
+    storeFile(tx, {subject: 'Official', subjectId: official.id, name, bytes}),
+  )
+  const client = (await serve(t, deps)).as(cookie)
+  t.is((await client.get(`/files/${fileId}`)).status, 200)
+  const refused = await client.get(`/files/${newId()}`)
+  t.deepEqual([refused.status, refused.text.includes('สิ้นสุดเมื่อ 30 มิ.ย. 2569')], [403, true])
 })
 
 onceOf(test)(

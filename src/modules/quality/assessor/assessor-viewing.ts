@@ -1,7 +1,7 @@
 // Records in the audit trail every page that an external assessor opens, and explains the refusal once the assessor's
 // access period has ended.
 import {type Actor, type Caller, canSome, type Deps, type Module, type RecordKind, transact} from '#core'
-import {forbidden, startOfBangkokDay} from '#lib'
+import {forbidden, Refusal, startOfBangkokDay} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
 import {assessorSelectionState, assessorTeamPath} from './assessor.ts'
 import {findLatestAssessorSelection} from './selection.store.ts'
@@ -27,8 +27,13 @@ export const assessorAccessTrackingMiddleware: MiddlewareFactory = (deps) =>
     if (!account || !trackedPathPattern.test(ctx.path)) return next()
     const assessmentId = findGrantedAssessmentId(caller.actor, ctx.path)
     if (assessmentId === null) {
-      await refuseOutsideTerm(deps, caller)
-      return next()
+      if (ctx.path.startsWith('/audit')) await refuseOutsideTerm(deps, caller)
+      // A former assessor may still reach a file or a request through another role, such as a committee seat.
+      return next().catch(async (error: unknown) => {
+        if (error instanceof Refusal && ['forbidden', 'not-found'].includes(error.kind))
+          await refuseOutsideTerm(deps, caller)
+        throw error
+      })
     }
     await next()
     // The view is recorded before the response is sent.
