@@ -52,7 +52,7 @@ export type IssueOptions = {
  * Finds the signature of a new edition. A further edition of the same paper keeps the paper's signer. If its date
  * changes, the lines follow that signer's capacity on the new date, and the person is asked if the signer had none.
  */
-async function findEditionSignature(
+export async function findEditionSignature(
   tx: Tx,
   address: DocumentAddress,
   {signing, model}: BuiltDocument,

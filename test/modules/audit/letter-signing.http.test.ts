@@ -205,6 +205,17 @@ test('correcting a notice’s number keeps its signer, although a delegation was
   t.regex(await print(chief.client, `${engagement}/notice/print`), /มห 0017\.6\/99.*\(ผู้ว่า\)/)
 })
 
+test('correcting a notice’s number during fieldwork changes nothing else in its copy', async (t) => {
+  const office = await setUpEngagementWithUsers(t)
+  const {deps, chief, engagement} = office
+  await advanceTo(t, office, 'fieldwork')
+  await deps.db.updateTable('engagement').set({scope: 'ขอบเขตใหม่'}).execute()
+  await resubmitForm(t, chief, `${engagement}/correction`, {noticeLetter: 'มห 0017.6/99', reason: 'พิมพ์ผิด'})
+  const text = await print(chief.client, `${engagement}/notice/print`)
+  t.regex(text, /ที่ มห 0017\.6\/99.*\(ผู้ว่า\)/)
+  t.notRegex(text, /ขอบเขตใหม่/)
+})
+
 test('a scope that is changed on the form for the signed notice raises one question, until the notice is printed again', async (t) => {
   const {deps, client, path, form, input} = await letters['the notice on the preparation form']!(t)
   async function send(fields: object) {
@@ -221,13 +232,19 @@ test('a scope that is changed on the form for the signed notice raises one quest
   t.notRegex((await send({scope: 'ขอบเขตใหม่'})).text, question)
 })
 
-for (const hasDelegation of [false, true])
-  test(`moving a notice’s date out of an acting order ${hasDelegation ? 'prints the signer’s delegation' : 'raises a question'}`, async (t) => {
+for (const [hasDelegation, hasBegun] of [
+  [false, false],
+  [true, false],
+  [false, true],
+  [true, true],
+])
+  test(`moving a notice’s date out of an acting order ${hasBegun ? 'during fieldwork ' : ''}${hasDelegation ? 'prints the signer’s delegation' : 'raises a question'}`, async (t) => {
     const {deps, client, id, path, record} = await letters['the notice on the preparation form']!(t)
     await deps.db.updateTable('engagementMember').set({fromDay: '2027-01-04'}).execute()
     const orders = hasDelegation ? [{kind: 'delegated' as const}] : []
     await insertDeputyWithMandates(deps, {kind: 'acting-for', fromDay: '2027-01-15'}, ...orders)
     await record()
+    if (hasBegun) await deps.db.updateTable('engagement').set({startedOn: '2027-01-15'}).execute()
     const {action, form} = (await client.getJson(`/audit/engagements/${id}/correction`)).json()
     const stored = Object.fromEntries(form.list.map(({name, value}: {name: string; value: string}) => [name, value]))
     const {version, confirmed} = form

@@ -5,10 +5,11 @@ import type {Reader, Tx} from '#core'
 import {hasChangedFields} from '#core'
 import type {Problem} from '#lib'
 import {conflict, invalid} from '#lib'
-import {archiveIssuedDocument} from '#services/documents'
+import {archiveCorrectedLetter, archiveIssuedDocument} from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
+import {calculateResponseDueDate} from '../../follow-up/finding/edition/edition.due.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {findings, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
@@ -16,7 +17,7 @@ import {recordProgrammeSigner} from '../../from-paper/signer.actions.ts'
 import {insertSignOff} from '../paper/sign-off.store.ts'
 import {mayDraftLetterShowOthers} from '../report/agency-letter.ts'
 import {findAutomaticDistributionEntry} from '../report/distribution.ts'
-import {draftReportLetter} from '../report/draft-letter.page.ts'
+import {buildDeadlineCorrection, draftReportLetter} from '../report/draft-letter.page.ts'
 import {auditDocumentDistributions, listDistributions} from '../report/report.store.ts'
 import {engagementMembers, listTeamMemberships} from '../team/team.store.ts'
 import {findStatedApprovalDate} from './approval-date.ts'
@@ -136,25 +137,27 @@ export const engagementCorrection = engagements.correction({
       await insertSignOff(tx, {...approval, note: reason}, signed)
       await recordProgrammeSigner(tx, deps, row, signed.name, signed.signedOn)
     }
-    // Correcting a letter's number or date archives a new copy of the letter, generated from the current data. Do this
-    // only if the rest of that data is unchanged since the letter was sent; otherwise the copy would differ from what
-    // the agency received.
+    // A corrected letter is drawn again from the records only while they still say what the agency received. After that,
+    // only the number and dates change in its copy.
     const isDraftCurrent =
       row.state === 'response' &&
       (await listIssuedFindingEditions(tx.db, row.id)).length === 0 &&
       !(await mayDraftLetterShowOthers(tx.db, row))
     const isNoticeCurrent =
       row.startedOn === null && !(await compareScheduledAndNotifiedDates(tx.db, row, tx.today))?.isMoved
-    for (const [paper, letter, sentOn, template] of [
-      ['notice', next.noticeLetter, next.notifiedOn, isNoticeCurrent && auditNoticeLetter],
-      ['draft-report', input.draftLetter, next.draftIssuedOn, isDraftCurrent && draftReportLetter],
+    const newDeadline = buildDeadlineCorrection(row.responseDueOn, next.responseDueOn)
+    for (const [paper, letter, sentOn, template, isCurrent, deadline] of [
+      ['notice', next.noticeLetter, next.notifiedOn, auditNoticeLetter, isNoticeCurrent, undefined],
+      ['draft-report', input.draftLetter, next.draftIssuedOn, draftReportLetter, isDraftCurrent, newDeadline],
     ] as const) {
       const entry = findAutomaticDistributionEntry(sent, paper)
       if (!entry || !letter || !sentOn) continue
       const isChanged = hasChangedFields(entry, {letter, sentOn})
       if (isChanged) await auditDocumentDistributions.update(tx, entry, {letter, sentOn})
-      if (template && (isChanged || changes.title || changes.responseDueOn))
+      const isCorrected = isChanged || (deadline && changes.responseDueOn)
+      if (isCurrent && (isCorrected || changes.title))
         await archiveIssuedDocument(tx, deps, template, row.id, {on: tx.today, reason, isSamePaper: true})
+      else if (isCorrected) await archiveCorrectedLetter(tx, deps, template, row.id, {letter, sentOn, deadline, reason})
     }
   },
 })
@@ -177,9 +180,15 @@ async function updateDependentDates(
       for (const member of team.filter(({fromDay}) => fromDay === row.notifiedOn))
         await engagementMembers.update(tx, member, {fromDay: next.notifiedOn})
   }
-  if (next.draftIssuedOn === row.draftIssuedOn) return
-  for (const {id} of issued)
-    await findings.change(tx, await findings.locked(tx, id, null), {issuedOn: next.draftIssuedOn}, 'issue-corrected', {
-      reason,
-    })
+  const {draftIssuedOn: issuedOn, responseDueOn} = next
+  const isDueMoved = responseDueOn !== null && responseDueOn !== row.responseDueOn
+  for (const {id, answerDueOn} of issued) {
+    const changes = {
+      ...(issuedOn !== row.draftIssuedOn && {issuedOn}),
+      // Only an amended finding has a due date of its own.
+      ...(isDueMoved && answerDueOn && {answerDueOn: await calculateResponseDueDate(tx.db, id, responseDueOn)}),
+    }
+    const finding = await findings.locked(tx, id, null)
+    if (hasChangedFields(finding, changes)) await findings.change(tx, finding, changes, 'issue-corrected', {reason})
+  }
 }

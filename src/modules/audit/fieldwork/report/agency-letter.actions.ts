@@ -1,18 +1,26 @@
 // Records and corrects the further letters of an audit, each of which goes to one agency.
 import type {Deps, Tx} from '#core'
 import {conflict, invalid, orNotFound, type Problem} from '#lib'
-import {archiveIssuedDocument, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
+import {archiveCorrectedLetter, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
+import {askAboutPastCompletionDates} from '../../follow-up/finding/draft/draft.actions.ts'
+import {calculateResponseDueDate} from '../../follow-up/finding/edition/edition.due.ts'
 import {findings} from '../../follow-up/finding/finding.store.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
 import {buildEngagementEventSubject} from '../engagement/authorship.ts'
 import {lockEngagementForTeam, lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagementById, engagements} from '../engagement/engagement.store.ts'
 import {defaultResponseDueDate} from '../engagement/response-deadline.ts'
-import {type AgencyLetter, listDraftLetters, listResultLetters, listUnsentDraftLetters} from './agency-letter.ts'
+import {
+  type AgencyLetter,
+  findStatedResponseDueDate,
+  listDraftLetters,
+  listResultLetters,
+  listUnsentDraftLetters,
+} from './agency-letter.ts'
 import {coveringLetter} from './covering-letter.paper.ts'
-import {draftReportLetter} from './draft-letter.page.ts'
+import {buildDeadlineCorrection, draftReportLetter} from './draft-letter.page.ts'
 import {auditDocumentDistributions} from './report.store.ts'
 
 type LetterInput = {onDay: Day; letter: string}
@@ -80,14 +88,12 @@ export async function sendFurtherDraftLetter(
   assertDraftLetterCanBeSent(unsent)
   const answerDueOn = await requireResponseDueDate(tx, deps, unsent, input)
   const changes = {state: 'issued', issuedOn: input.onDay, answerDueOn, letterId: id, letterDueOn: answerDueOn} as const
+  askAboutPastCompletionDates(tx, unsent.findings, input.onDay)
   for (const row of unsent.findings)
     await findings.change(tx, await findings.locked(tx, row.id, null), changes, 'issued')
   const issued = await addToDistributionList(tx, unsent, 'draft-report', input)
   await archiveSignedDocument(tx, deps, draftReportLetter, issued, input)
 }
-
-/** Returns the due date that a further draft letter states. */
-export const findStatedResponseDueDate = ({findings: rows}: AgencyLetter): Day | null => rows[0]?.letterDueOn ?? null
 
 /**
  * Corrects the number and the dates of a further draft letter, and of its findings.
@@ -97,29 +103,32 @@ export const furtherDraftLetterCorrection = auditDocumentDistributions.correctio
   parent: (tx, id) => lockOpenEngagement(tx, id, 'lead', null),
   version: 'none',
   async apply(tx, entry, {reason, ...input}: DraftLetterInput & {reason: string}, {deps, parent}) {
-    const {unitId, state} = parent
+    const {unitId} = parent
     const engagement = orNotFound(await engagementById(tx.db, parent.id))
     const sent = orNotFound((await listDraftLetters(tx.db, engagement)).find(({id}) => id === entry.letterId))
     const {letter, onDay} = input
     const stated = findStatedResponseDueDate(sent)
     const [day] = sent.findings.flatMap((row) => [row.respondedOn ?? tx.today, row.lastFollowedUpOn ?? tx.today]).sort()
     const isPending = sent.findings.some((row) => row.state === 'issued')
-    const answerDueOn = await requireResponseDueDate(tx, deps, sent, input, (dueOn) => [
+    const letterDueOn = await requireResponseDueDate(tx, deps, sent, input, (dueOn) => [
       ...(day && day < onDay ? [buildFieldError('onDay', 'auditPaper.problem.afterNext', {day})] : []),
       ...(isPending && dueOn < (stated ?? '') && dueOn < tx.today
         ? [buildFieldError('responseDueOn', 'auditCorrection.problem.answerTime')]
         : []),
     ])
-    const isRedated = onDay !== entry.sentOn || answerDueOn !== stated
+    const isRedated = onDay !== entry.sentOn || letterDueOn !== stated
     if (!isRedated && letter === entry.letter) throw conflict('followUp.problem.nothingCorrected')
     await auditDocumentDistributions.change(tx, entry, {letter, sentOn: onDay}, 'corrected', {unitId, reason})
-    for (const {id: findingId, edition} of isRedated ? sent.findings : []) {
-      const changes = {issuedOn: onDay, letterDueOn: answerDueOn, ...(edition === null && {answerDueOn})}
-      await findings.change(tx, await findings.locked(tx, findingId, null), changes, 'issue-corrected', {reason})
+    for (const {id} of isRedated ? sent.findings : []) {
+      const changes = {
+        issuedOn: onDay,
+        letterDueOn,
+        answerDueOn: await calculateResponseDueDate(tx.db, id, letterDueOn),
+      }
+      await findings.change(tx, await findings.locked(tx, id, null), changes, 'issue-corrected', {reason})
     }
-    // The copy is drawn from the current records, so it is replaced only while they still say what the agency received.
-    if (state === 'response' && sent.findings.every(({edition}) => edition === null))
-      await archiveIssuedDocument(tx, deps, draftReportLetter, sent.id, {on: tx.today, reason, isSamePaper: true})
+    const deadline = buildDeadlineCorrection(stated, letterDueOn)
+    await archiveCorrectedLetter(tx, deps, draftReportLetter, sent.id, {letter, sentOn: onDay, deadline, reason})
   },
 })
 

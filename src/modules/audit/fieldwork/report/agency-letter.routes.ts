@@ -21,7 +21,6 @@ import {loadInspectableEngagement} from '../team/finding-access.ts'
 import {
   assertDraftLetterCanBeSent,
   assertResultLetterCanBeSent,
-  findStatedResponseDueDate,
   furtherDraftLetterCorrection,
   sendFurtherDraftLetter,
   sendFurtherResultLetter,
@@ -29,6 +28,7 @@ import {
 import {
   type AgencyLetter,
   draftLetterPrintPath,
+  findStatedResponseDueDate,
   listDraftLetters,
   listResultLetters,
   resultLetterPrintPath,

@@ -6,6 +6,7 @@ import type {Reader} from '#core'
 import {pluckIds} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
 import {loadLastEditionModel} from '#services/documents'
+import type {Day} from '#thai'
 import {withQuery} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import type {FindingRow} from '../../follow-up/finding/finding.store.ts'
@@ -37,6 +38,9 @@ export type AgencyLetter = {
 }
 
 export const isFirstAgencyLetter = ({id, engagement}: Pick<AgencyLetter, 'id' | 'engagement'>) => id === engagement.id
+
+/** Returns the due date that a further draft letter states. */
+export const findStatedResponseDueDate = ({findings: rows}: AgencyLetter): Day | null => rows[0]?.letterDueOn ?? null
 
 type LetterAddress = Pick<AgencyLetter, 'id' | 'engagement'>
 const letterPath = (end: string) => (letter: LetterAddress) =>

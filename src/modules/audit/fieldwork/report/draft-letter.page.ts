@@ -9,7 +9,7 @@ import {
   loadLastEditionModel,
   unarchivedDocumentsQuery,
 } from '#services/documents'
-import {formatDay} from '#thai'
+import {type Day, formatDay} from '#thai'
 import {findingBlocks} from '../../follow-up/finding/finding.paper.ts'
 import type {FindingRow} from '../../follow-up/finding/finding.store.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
@@ -22,6 +22,7 @@ import {
   type AgencyLetter,
   draftLetterPrintPath,
   findLetterEngagement,
+  findStatedResponseDueDate,
   formatLetterReference,
   isFirstAgencyLetter,
   listDraftLetters,
@@ -64,7 +65,7 @@ export const draftReportLetter: DocumentTemplate = {
     const from = await loadLetterhead(deps, db, engagement.unitId)
     const letter = entry?.letter ?? null
     const to = await loadAuditeeAddressee(deps, db, read)
-    const responseDueOn = isFirst ? engagement.responseDueOn : (findings[0]?.answerDueOn ?? null)
+    const responseDueOn = isFirst ? engagement.responseDueOn : findStatedResponseDueDate(read)
     const gaps = await loadLetterControlGaps(db, read)
     const {document, wording} = letterBody({...engagement, draftIssuedOn, responseDueOn}, findings, names.unit, gaps)
     const sheet = buildMemorandumModel({
@@ -114,6 +115,12 @@ const defaultWording = `
 
 const requestedResponse = 'เป็นรายข้อ ว่าเห็นด้วย เห็นด้วยบางส่วน หรือไม่เห็นด้วยพร้อมเหตุผล ตลอดจนการดำเนินการ ผู้รับผิดชอบ และกำหนดเวลา'
 
+const formatDeadline = (dueOn: Day) => `ภายในวันที่ ${formatDay(dueOn, 'th', 'long')}`
+
+/** Builds the replacement of the due date in a letter's archived copy. */
+export const buildDeadlineCorrection = (from: Day | null, to: Day | null) =>
+  from && to ? {from: formatDeadline(from), to: formatDeadline(to)} : undefined
+
 /** The letter to the agency, with its findings and the date by which to answer. */
 function letterBody(
   engagement: EngagementRow,
@@ -124,7 +131,7 @@ function letterBody(
   const due = engagement.responseDueOn
   // The response deadline is calculated from the letter's date. An unissued letter has no date yet, so both dates are
   // left blank to be written in by hand.
-  const dueDay = engagement.draftIssuedOn ? due && formatDay(due, 'th', 'long') : '.'.repeat(32)
+  const deadline = engagement.draftIssuedOn ? due && formatDeadline(due) : `ภายในวันที่ ${'.'.repeat(32)}`
   return buildBodyFromStandardWording({
     kind: 'draft-report',
     unitId: engagement.unitId,
@@ -132,7 +139,7 @@ function letterBody(
     required: {
       ข้อตรวจพบ: findings.flatMap(findingBlocks),
       ผลการประเมินการควบคุม: gaps,
-      กำหนดชี้แจง: dueDay ? `ภายในวันที่ ${dueDay}` : '',
+      กำหนดชี้แจง: deadline ?? '',
     },
     optional: {
       หน่วยตรวจสอบ: unitName,

@@ -1,9 +1,7 @@
 // An audit with findings for several agencies tells each agency only its own, and only by a letter to that agency.
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {listFindingSteps} from '#modules/audit/follow-up/finding/step/step.ts'
 import {fetchPageText, setUpFindingResponses} from '../../../../support/modules/audit/answers.ts'
-import type {TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {
   idFromPath,
   instructionDecisionInput,
@@ -12,53 +10,15 @@ import {
 } from '../../../../support/modules/audit/audit-plans.ts'
 import {findingInput, writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {findingResponseInput} from '../../../../support/modules/audit/follow-up.ts'
+import {
+  energy,
+  land,
+  setUpAuditOfSeveralAgencies as setUp,
+  titles,
+  titlesIn,
+  treasury,
+} from '../../../../support/modules/audit/several-agencies.ts'
 import {startTestMailServer} from '../../../../support/services/smtp.ts'
-import {checkAndListRuleResults, setToday} from '../../../../sweeps/duties/scenarios.ts'
-
-const [treasury, land, energy] = ['คลัง', 'ที่ดิน', 'พลังงาน'].map((name) => `สำนักงาน${name}จังหวัดมุกดาหาร`) as [
-  string,
-  string,
-  string,
-]
-const titles = ['เบิกค่าเดินทางซ้ำ', 'นำส่งค่าธรรมเนียมล่าช้า', 'ครุภัณฑ์สูญหาย']
-const titlesIn = (text: string) => titles.filter((title) => text.includes(title))
-
-/** The treasury office is audited. The land office and the energy office have one finding each, too. */
-async function setUp(t: ExecutionContext) {
-  const office = await setUpFindingResponses(t)
-  const {deps, id, add, bring, chief, address, engagementId, engagement} = office
-  const findings: string[] = []
-  for (const [at, name] of [treasury, land, energy].entries())
-    findings.push(idFromPath(await add({title: titles[at] ?? '', agencyId: id(name)})))
-  const meeting = {kind: 'closing', heldOn: '2026-12-30', attendees: 'ผู้แทน', minutes: '-', version: 1} as const
-  const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ผู้ทดสอบ'}
-  await writeFixtureInTransaction(deps, (db) =>
-    db
-      .insertInto('auditMeeting')
-      .values({id: newId(), engagementId, unitId: office.unit, ...meeting, ...recorded})
-      .execute(),
-  )
-  await bring({state: 'draft-report'})
-  const sendFirst = async () =>
-    postAndAssertAccepted(t, chief, `${address}/draft-report`, {
-      onDay: '4/1/2570',
-      letter: 'มห 1',
-      version: String((await engagement()).version),
-    })
-  const send = (about: string, onDay = '12/1/2570') =>
-    postAndAssertAccepted(t, chief, `${address}/report/draft-letter/sending`, {about, onDay, letter: `มห ${about}`})
-  const [own = '', ofLand = '', ofEnergy = ''] = findings
-  const letter = (about?: string) =>
-    fetchPageText(chief, `${address}/report/draft-letter${about ? `?about=${about}` : ''}`)
-  const opens = async ({client}: TestPersonWithClient, finding: string) =>
-    (await client.get(`/audits/findings/${finding}`)).status
-  const mailForm = (name: string) => `/dispatch/Engagement/${engagementId}/${name}`
-  const offered = async (name: string) => {
-    const text = await fetchPageText(chief, mailForm(name))
-    return ['หัวหน้าหน่วยรับตรวจ', 'หัวหน้าหน่วยอื่น'].filter((person) => text.includes(person))
-  }
-  return {...office, own, ofLand, ofEnergy, sendFirst, send, letter, opens, mailForm, offered}
-}
 
 test('the draft letter prints and notifies only the audited agency’s findings', async (t) => {
   const {own, ofLand, head, stranger, chief, sendFirst, letter, opens, rowOf, blocks, address} = await setUp(t)
@@ -367,72 +327,4 @@ test('the distribution page lists each letter once, with its links', async (t) =
   t.true(text.includes(`${energy} · ยังไม่ได้ส่ง`))
   for (const path of ['draft-letter', 'draft-letter/correction'])
     t.regex(html, new RegExp(`${path}\\?about(=|&#x3D;)${ofLand}`))
-})
-
-test('the first letter and a further letter treat their stated due dates alike, also in a correction', async (t) => {
-  const {deps, chief, head, stranger, address, engagement} = await setUp(t)
-  const dates = {onDay: '14/1/2570', responseDueOn: '25/1/2570'}
-  const version = String((await engagement()).version)
-  await postAndAssertAccepted(t, chief, `${address}/draft-report`, {...dates, letter: 'มห 1', version})
-  await postAndAssertAccepted(t, chief, `${address}/report/draft-letter/sending`, {...dates, letter: 'มห 2'})
-  const assertDueDates = async () => {
-    for (const person of [head, stranger])
-      t.like((await readPageJson(person, '/audits')).findings, [{dueOn: '2027-01-25'}])
-    const steps = (await listFindingSteps(deps)).filter(({kind}) => kind === 'response')
-    t.deepEqual(
-      steps.map(({dueOn}) => dueOn),
-      ['2027-01-25', '2027-01-25'],
-    )
-    const deadlines = await checkAndListRuleResults({deps}, 'comptroller-general/finding-responded', {full: true})
-    t.deepEqual(
-      deadlines.flatMap(({dueOn}) => dueOn ?? []),
-      ['2027-01-25', '2027-01-25'],
-    )
-  }
-  await assertDueDates()
-  for (const [path, name] of Object.entries({correction: 'draftIssuedOn', 'report/draft-letter/correction': 'onDay'})) {
-    const {form} = await readPageJson(chief, `${address}/${path}`)
-    const typed = Object.fromEntries(form.list.map((it: {name: string; value: string}) => [it.name, it.value ?? '']))
-    const input = {...typed, [name]: '15/1/2570', reason: 'ลงวันที่ผิด', version: String(form.version)}
-    t.is((await chief.client.post(`${address}/${path}`, {...input, responseDueOn: ''})).status, 422, path)
-    await postAndAssertAccepted(t, chief, `${address}/${path}`, input)
-  }
-  await assertDueDates()
-})
-
-test('the check of an agency’s response follows a correction of the due date alone', async (t) => {
-  const {deps, chief, address, engagement} = await setUp(t)
-  const letter = {onDay: '14/1/2570', responseDueOn: '25/1/2570', letter: 'มห 1'}
-  await postAndAssertAccepted(t, chief, `${address}/draft-report`, {
-    ...letter,
-    version: String((await engagement()).version),
-  })
-  const listDueDates = async (options: {full?: true} = {}) =>
-    (await checkAndListRuleResults({deps}, 'comptroller-general/finding-responded', options)).flatMap(
-      ({dueOn}) => dueOn ?? [],
-    )
-  t.deepEqual(await listDueDates({full: true}), ['2027-01-25'])
-  const {form} = await readPageJson(chief, `${address}/correction`)
-  const typed = Object.fromEntries(form.list.map((it: {name: string; value: string}) => [it.name, it.value ?? '']))
-  const input = {...typed, responseDueOn: '1/3/2570', reason: 'ขยายเวลา', version: String(form.version)}
-  await postAndAssertAccepted(t, chief, `${address}/correction`, input)
-  t.deepEqual(await listDueDates(), ['2027-03-01'])
-})
-
-test('a deadline that was missed before an amendment stays that of the letter, also after a correction', async (t) => {
-  const {deps, chief, address, id, add, ofLand, sendFirst, amends, issues} = await setUp(t)
-  await add({title: 'ไม่มีทะเบียนคุม', agencyId: id(land)})
-  await sendFirst()
-  const letter = {about: ofLand, onDay: '14/1/2570', responseDueOn: '25/1/2570', letter: 'มห 2'}
-  await postAndAssertAccepted(t, chief, `${address}/report/draft-letter/sending`, letter)
-  setToday(deps, '2027-02-01')
-  await issues(await amends(ofLand))
-  const listDeadlines = async () =>
-    (await checkAndListRuleResults({deps, subjectId: ofLand}, 'comptroller-general/finding-responded')).map(
-      ({state, dueOn}) => `${state} ${dueOn}`,
-    )
-  t.deepEqual(await listDeadlines(), ['past 2027-01-25', 'due 2027-02-16'])
-  const correction = {...letter, responseDueOn: '29/1/2570', reason: 'ลงวันที่ผิด'}
-  await postAndAssertAccepted(t, chief, `${address}/report/draft-letter/correction?about=${ofLand}`, correction)
-  t.deepEqual(await listDeadlines(), ['past 2027-01-29', 'due 2027-02-16'])
 })

@@ -136,10 +136,17 @@ export async function issueFindings(
   const drafts = (await withAddressees(tx.db, {agencyId}, await lockEngagementFindings(tx.db, id, 'draft'))).filter(
     (each) => each.addresseeId === agencyId && missingFindingParts(each).length === 0,
   )
+  askAboutPastCompletionDates(tx, drafts, day)
   for (const row of drafts) {
     await findings.change(tx, row, {state: 'issued', issuedOn: day}, 'issued')
   }
   return drafts.length
+}
+
+/** Asks before a letter makes a finding overdue on the day that its agency learns of it. */
+export function askAboutPastCompletionDates(tx: Tx, drafts: readonly FindingTable[], sentOn: Day): void {
+  for (const {title, dueOn: day} of drafts)
+    if (day && day < sentOn) tx.ask?.({key: 'agencyLetter.question.pastCompletion', values: {title, day}})
 }
 
 /**

@@ -12,7 +12,7 @@ const selectFindings = (db: Reader) =>
     )
     .select(['finding.id', 'finding.unitId', 'finding.agencyId', 'finding.engagementId', 'finding.title'])
     .select(['finding.state', 'finding.source', 'finding.sourceLetter', 'finding.issuedOn', 'finding.dueOn'])
-    .select(['finding.replyDueOn', 'finding.seriousNotedOn', 'finding.seriousReportedOn'])
+    .select(['finding.replyDueOn', 'finding.seriousNotedOn', 'finding.seriousReportedOn', 'finding.letterId'])
     .select(['finding.doneAwaitsHeadOn', 'finding.doneReportedOn', 'finding.verifiedOn', 'finding.extensionAskedOn'])
     .select(['engagement.state as engagementState', 'waiting.id as waitingId', 'waiting.returnedOn'])
     .select(({fn}) => fn.coalesce('finding.answerDueOn', 'engagement.responseDueOn').as('responseDueOn'))

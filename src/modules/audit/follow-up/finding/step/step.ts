@@ -59,10 +59,11 @@ export async function listFindingSteps(deps: Deps): Promise<FindingStep[]> {
   return findings.flatMap((finding) => listSteps(finding, byFinding.get(finding.id) ?? []))
 }
 
-/** Finds the date on Today of the first response that the agency still owes in an engagement. */
+/** Finds the date on Today of the first response that is still owed to an engagement's first draft letter. */
 export async function findOpenResponseDueDate(deps: Deps, engagementId: string): Promise<Day | undefined> {
   const steps = (await listFindingSteps(deps)).filter(
-    ({kind, finding}) => kind === 'response' && finding.engagementId === engagementId && finding.state === 'issued',
+    ({kind, finding}) =>
+      kind === 'response' && finding.engagementId === engagementId && finding.state === 'issued' && !finding.letterId,
   )
   return steps.flatMap(({dueOn}) => dueOn ?? []).sort()[0]
 }

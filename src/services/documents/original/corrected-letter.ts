@@ -1,0 +1,93 @@
+// Corrects the number and dates in a letter's archived copy. The rest of the text stays as the addressee received it,
+// even if the records behind it have changed since.
+import {hash} from 'node:crypto'
+import type {Deps, Tx} from '#core'
+import {newId, orNotFound, readJson} from '#lib'
+import {type Day, formatDay} from '#thai'
+import {findEditionSignature} from '../archive.ts'
+import {replaceSignatureInModel, replaceSignatureInSheet} from '../draft/signing.ts'
+import {childElements, type DocumentElement, hasClass, replaceElements} from '../elements.ts'
+import {parseArchivedDocumentViewModel} from '../frozen-content.ts'
+import {insertIssuedDocument, listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
+import {removeEraFromDate} from '../layout/head.ts'
+import {hasSameContent} from '../layout/same-content.ts'
+import {defaultsToThaiDigits, withDefaultNumeralStyle} from '../layout/stationery.ts'
+import {parseDocumentHtml, serialiseDocumentHtml} from '../sheet-html.ts'
+import type {DocumentTemplate} from '../template.ts'
+import {readArchivedSignature} from './archived-signature.ts'
+import {copySignedOriginal} from './original.store.ts'
+
+type Phrase = {from: string; to: string}
+
+export type LetterCorrection = {
+  letter: string
+  sentOn: Day
+  /** The phrase that states the letter's deadline. Only its last occurrence changes, because the body may quote it too. */
+  deadline?: Phrase | undefined
+  reason: string
+}
+
+function replaceLast(text: string, phrase: Phrase | undefined): string {
+  const at = phrase ? text.lastIndexOf(phrase.from) : -1
+  return phrase && at >= 0 ? text.slice(0, at) + phrase.to + text.slice(at + phrase.from.length) : text
+}
+
+/** Replaces the deadline in a view model's body, whose parts are searched in the order in which they are printed. */
+const replaceDeadlineInBody = (body: unknown, deadline: Phrase): unknown =>
+  readJson(replaceLast(JSON.stringify({opening: '', blocks: [], closing: '', ...Object(body)}), deadline))
+
+const withNumberAndDate = (main: DocumentElement, letter: string, date: string) =>
+  replaceElements(main, (node) => {
+    if (hasClass(node, 'letter-date')) return [{...node, children: [removeEraFromDate(date)]}]
+    const [number] = hasClass(node, 'letter-line') ? childElements(node) : []
+    const children = node.children.map((each) =>
+      number && each === number ? {...number, children: [`ที่ ${letter}`]} : each,
+    )
+    return [{...node, children}]
+  })
+
+/** Archives a further edition of a single letter. Call it after the record has been corrected. */
+export async function archiveCorrectedLetter(
+  tx: Tx,
+  deps: Deps,
+  template: DocumentTemplate,
+  subjectId: string,
+  {letter, sentOn, deadline, reason}: LetterCorrection,
+): Promise<void> {
+  const last = (await listDocumentEditions(tx.db, template.name, subjectId)).at(-1)
+  if (!last) return
+  const row = await loadDocumentEdition(tx.db, template.name, subjectId, last.edition)
+  const drawn = orNotFound(await template.draw(deps, tx.db, subjectId))
+  const signed = readArchivedSignature(row)
+  const signature = signed && (await findEditionSignature(tx, row, drawn, {on: sentOn, isSamePaper: true}, row))
+  const date = formatDay(sentOn, 'th', 'long')
+  const archived = parseArchivedDocumentViewModel(row.model)
+  let model = {
+    ...archived,
+    letter,
+    date,
+    ...(deadline && {document: replaceDeadlineInBody(archived.document, deadline)}),
+  }
+  let main = withNumberAndDate(parseDocumentHtml(replaceLast(row.sheet, deadline)), letter, date)
+  if (signed && signature) {
+    model = replaceSignatureInModel(model, signed, signature)
+    main = replaceSignatureInSheet(main, signed, signature)
+  }
+  if (hasSameContent(parseDocumentHtml(row.sheet), main)) return
+  const thaiDigits = await defaultsToThaiDigits(tx.db, main.attributes['data-digits'], row.issuedOn)
+  const sheet = serialiseDocumentHtml(withDefaultNumeralStyle(main, thaiDigits))
+  const id = newId()
+  await insertIssuedDocument(tx.db, {
+    ...row,
+    id,
+    edition: row.edition + 1,
+    issuedOn: tx.today,
+    reason,
+    model: JSON.stringify(model),
+    sheet,
+    hash: hash('sha256', sheet),
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
+  })
+  await copySignedOriginal(tx.db, row.id, id)
+}
