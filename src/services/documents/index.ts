@@ -59,7 +59,7 @@ export {showIssuedDocument} from './issued.ts'
 export {emptyLayoutModel} from './layout/stationery.ts'
 export {replaceArchivedSignature} from './original/approved-signature.ts'
 export {showWithSignedCopies} from './original/copies.page.ts'
-export {archiveCorrectedLetter} from './original/corrected-letter.ts'
+export {archiveCorrectedLetter, isArchivedTextCurrent} from './original/corrected-letter.ts'
 export {archiveSignedDocument, attachSignedOriginal, saveSignedOriginal} from './original/original.actions.ts'
 export {
   type SignedOriginalScanInput,

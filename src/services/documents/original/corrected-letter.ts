@@ -5,13 +5,19 @@ import type {Deps, Tx} from '#core'
 import {newId, orNotFound, readJson} from '#lib'
 import {type Day, formatDay} from '#thai'
 import {findEditionSignature} from '../archive.ts'
+import {applyWording} from '../draft/apply-choices.ts'
 import {replaceSignatureInModel, replaceSignatureInSheet} from '../draft/signing.ts'
 import {childElements, type DocumentElement, hasClass, replaceElements} from '../elements.ts'
 import {parseArchivedDocumentViewModel} from '../frozen-content.ts'
 import {insertIssuedDocument, listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
 import {removeEraFromDate} from '../layout/head.ts'
-import {hasSameContent} from '../layout/same-content.ts'
-import {defaultsToThaiDigits, withDefaultNumeralStyle} from '../layout/stationery.ts'
+import {hashDocumentText, hasSameContent} from '../layout/same-content.ts'
+import {
+  defaultsToThaiDigits,
+  readStationery,
+  renderDocumentForArchive,
+  withDefaultNumeralStyle,
+} from '../layout/stationery.ts'
 import {parseDocumentHtml, serialiseDocumentHtml} from '../sheet-html.ts'
 import type {DocumentTemplate} from '../template.ts'
 import {readArchivedSignature} from './archived-signature.ts'
@@ -46,6 +52,21 @@ const withNumberAndDate = (main: DocumentElement, letter: string, date: string) 
     return [{...node, children}]
   })
 
+async function findLastEdition({db}: Tx, {name}: DocumentTemplate, subjectId: string) {
+  const last = (await listDocumentEditions(db, name, subjectId)).at(-1)
+  return last && loadDocumentEdition(db, name, subjectId, last.edition)
+}
+
+/** Whether the current records give the text of a document's archived copy, apart from its number, date and signer. */
+export async function isArchivedTextCurrent(tx: Tx, deps: Deps, template: DocumentTemplate, subjectId: string) {
+  const row = await findLastEdition(tx, template, subjectId)
+  const drawn = row && (await template.draw(deps, tx.db, subjectId))
+  if (!row || !drawn) return false
+  const {model} = await applyWording(tx.db, template.name, subjectId, drawn)
+  const main = renderDocumentForArchive(deps, template.view, model, await readStationery(tx.db, tx.today))
+  return hashDocumentText(main) === hashDocumentText(parseDocumentHtml(row.sheet))
+}
+
 /** Archives a further edition of a single letter. Call it after the record has been corrected. */
 export async function archiveCorrectedLetter(
   tx: Tx,
@@ -54,9 +75,8 @@ export async function archiveCorrectedLetter(
   subjectId: string,
   {letter, sentOn, deadline, reason}: LetterCorrection,
 ): Promise<void> {
-  const last = (await listDocumentEditions(tx.db, template.name, subjectId)).at(-1)
-  if (!last) return
-  const row = await loadDocumentEdition(tx.db, template.name, subjectId, last.edition)
+  const row = await findLastEdition(tx, template, subjectId)
+  if (!row) return
   const drawn = orNotFound(await template.draw(deps, tx.db, subjectId))
   const signed = readArchivedSignature(row)
   const signature = signed && (await findEditionSignature(tx, row, drawn, {on: sentOn, isSamePaper: true}, row))
@@ -81,7 +101,7 @@ export async function archiveCorrectedLetter(
     ...row,
     id,
     edition: row.edition + 1,
-    issuedOn: tx.today,
+    issuedOn: sentOn,
     reason,
     model: JSON.stringify(model),
     sheet,

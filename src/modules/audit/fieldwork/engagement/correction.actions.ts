@@ -5,17 +5,19 @@ import type {Reader, Tx} from '#core'
 import {hasChangedFields} from '#core'
 import type {Problem} from '#lib'
 import {conflict, invalid} from '#lib'
-import {archiveCorrectedLetter, archiveIssuedDocument} from '#services/documents'
+import {
+  archiveCorrectedLetter,
+  archiveIssuedDocument,
+  type DocumentTemplate,
+  isArchivedTextCurrent,
+} from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
-import {calculateResponseDueDate} from '../../follow-up/finding/edition/edition.due.ts'
-import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {findings, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {recordProgrammeSigner} from '../../from-paper/signer.actions.ts'
 import {insertSignOff} from '../paper/sign-off.store.ts'
-import {mayDraftLetterShowOthers} from '../report/agency-letter.ts'
 import {findAutomaticDistributionEntry} from '../report/distribution.ts'
 import {buildDeadlineCorrection, draftReportLetter} from '../report/draft-letter.page.ts'
 import {auditDocumentDistributions, listDistributions} from '../report/report.store.ts'
@@ -28,7 +30,6 @@ import {engagementCorrectionFields} from './engagement.fields.ts'
 import {engagements} from './engagement.store.ts'
 import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementWithRelatedRecords} from './read-engagement.ts'
-import {compareScheduledAndNotifiedDates} from './reschedule-letter.paper.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /**
@@ -124,6 +125,10 @@ export const engagementCorrection = engagements.correction({
     const problems = [...validateStepDates(row, next, tx.today), ...validateResponseDates(row, next, issued, tx.today)]
     if (problems.length > 0) throw invalid(problems)
     const {reason} = input
+    // A new title needs the letter to be drawn again, so the records must still say what the agency received.
+    const retitled: DocumentTemplate[] = []
+    for (const template of changes.title ? [auditNoticeLetter, draftReportLetter] : [])
+      if (await isArchivedTextCurrent(tx, deps, template, row.id)) retitled.push(template)
     await engagements.update(tx, row, changes)
     const day = row.specialDueOn
     const isPutOff = day !== null && (next.specialDueOn === null || next.specialDueOn > day)
@@ -137,27 +142,21 @@ export const engagementCorrection = engagements.correction({
       await insertSignOff(tx, {...approval, note: reason}, signed)
       await recordProgrammeSigner(tx, deps, row, signed.name, signed.signedOn)
     }
-    // A corrected letter is drawn again from the records only while they still say what the agency received. After that,
-    // only the number and dates change in its copy.
-    const isDraftCurrent =
-      row.state === 'response' &&
-      (await listIssuedFindingEditions(tx.db, row.id)).length === 0 &&
-      !(await mayDraftLetterShowOthers(tx.db, row))
-    const isNoticeCurrent =
-      row.startedOn === null && !(await compareScheduledAndNotifiedDates(tx.db, row, tx.today))?.isMoved
-    const newDeadline = buildDeadlineCorrection(row.responseDueOn, next.responseDueOn)
-    for (const [paper, letter, sentOn, template, isCurrent, deadline] of [
-      ['notice', next.noticeLetter, next.notifiedOn, auditNoticeLetter, isNoticeCurrent, undefined],
-      ['draft-report', input.draftLetter, next.draftIssuedOn, draftReportLetter, isDraftCurrent, newDeadline],
+    const newDeadline = changes.responseDueOn
+      ? buildDeadlineCorrection(row.responseDueOn, next.responseDueOn)
+      : undefined
+    for (const [paper, letter, sentOn, template, deadline] of [
+      ['notice', next.noticeLetter, next.notifiedOn, auditNoticeLetter, undefined],
+      ['draft-report', input.draftLetter, next.draftIssuedOn, draftReportLetter, newDeadline],
     ] as const) {
       const entry = findAutomaticDistributionEntry(sent, paper)
       if (!entry || !letter || !sentOn) continue
       const isChanged = hasChangedFields(entry, {letter, sentOn})
       if (isChanged) await auditDocumentDistributions.update(tx, entry, {letter, sentOn})
-      const isCorrected = isChanged || (deadline && changes.responseDueOn)
-      if (isCurrent && (isCorrected || changes.title))
-        await archiveIssuedDocument(tx, deps, template, row.id, {on: tx.today, reason, isSamePaper: true})
-      else if (isCorrected) await archiveCorrectedLetter(tx, deps, template, row.id, {letter, sentOn, deadline, reason})
+      if (retitled.includes(template))
+        await archiveIssuedDocument(tx, deps, template, row.id, {on: sentOn, reason, isSamePaper: true})
+      else if (isChanged || deadline)
+        await archiveCorrectedLetter(tx, deps, template, row.id, {letter, sentOn, deadline, reason})
     }
   },
 })
@@ -181,12 +180,11 @@ async function updateDependentDates(
         await engagementMembers.update(tx, member, {fromDay: next.notifiedOn})
   }
   const {draftIssuedOn: issuedOn, responseDueOn} = next
-  const isDueMoved = responseDueOn !== null && responseDueOn !== row.responseDueOn
   for (const {id, answerDueOn} of issued) {
     const changes = {
       ...(issuedOn !== row.draftIssuedOn && {issuedOn}),
-      // Only an amended finding has a due date of its own.
-      ...(isDueMoved && answerDueOn && {answerDueOn: await calculateResponseDueDate(tx.db, id, responseDueOn)}),
+      // An amendment's letter has stated a due date too, and the agency may rely on the later one.
+      ...(answerDueOn && responseDueOn && responseDueOn > answerDueOn && {answerDueOn: responseDueOn}),
     }
     const finding = await findings.locked(tx, id, null)
     if (hasChangedFields(finding, changes)) await findings.change(tx, finding, changes, 'issue-corrected', {reason})

@@ -5,7 +5,6 @@ import {archiveCorrectedLetter, archiveSignedDocument, type SignedOriginalScanIn
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {askAboutPastCompletionDates} from '../../follow-up/finding/draft/draft.actions.ts'
-import {calculateResponseDueDate} from '../../follow-up/finding/edition/edition.due.ts'
 import {findings} from '../../follow-up/finding/finding.store.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
 import {buildEngagementEventSubject} from '../engagement/authorship.ts'
@@ -119,12 +118,10 @@ export const furtherDraftLetterCorrection = auditDocumentDistributions.correctio
     const isRedated = onDay !== entry.sentOn || letterDueOn !== stated
     if (!isRedated && letter === entry.letter) throw conflict('followUp.problem.nothingCorrected')
     await auditDocumentDistributions.change(tx, entry, {letter, sentOn: onDay}, 'corrected', {unitId, reason})
-    for (const {id} of isRedated ? sent.findings : []) {
-      const changes = {
-        issuedOn: onDay,
-        letterDueOn,
-        answerDueOn: await calculateResponseDueDate(tx.db, id, letterDueOn),
-      }
+    for (const {id, edition, answerDueOn: before} of isRedated ? sent.findings : []) {
+      // An amendment's letter has stated a due date too, and the agency may rely on the later one.
+      const answerDueOn = edition !== null && before && before > letterDueOn ? before : letterDueOn
+      const changes = {issuedOn: onDay, letterDueOn, answerDueOn}
       await findings.change(tx, await findings.locked(tx, id, null), changes, 'issue-corrected', {reason})
     }
     const deadline = buildDeadlineCorrection(stated, letterDueOn)

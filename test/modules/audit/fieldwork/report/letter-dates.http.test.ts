@@ -111,7 +111,8 @@ for (const [which, {path, number, day, title}] of Object.entries(letters)) {
     await sendFirst()
     await send(ofLand)
     await issues(await amends(finding))
-    for (const [responseDueOn, answerDueOn] of Object.entries({'1/3/2570': '2027-03-01', '20/1/2570': '2027-01-30'})) {
+    const {answerDueOn: amendedDueOn} = await rowOf(finding)
+    for (const [responseDueOn, answerDueOn] of Object.entries({'20/1/2570': amendedDueOn, '1/3/2570': '2027-03-01'})) {
       await resubmitForm(t, chief, `${address}/${path}`, {responseDueOn})
       t.like(await rowOf(finding), {answerDueOn})
     }
@@ -142,4 +143,17 @@ test('the audit’s page shows the audited agency’s due date, and that of its 
   t.notRegex(await fetchPageText(chief, address), stated)
   await issues(await amends(own, {answerDays: '30'}))
   t.regex(await fetchPageText(chief, address), new RegExp(`14 กุมภาพันธ์.{0,20}${stated.source}`))
+})
+
+test('a corrected title reaches the first letter only while the records say what the agency received', async (t) => {
+  const {deps, chief, address, sendFirst, letter} = await setUp(t)
+  await sendFirst()
+  await resubmitForm(t, chief, `${address}/correction`, {title: 'ตรวจสอบเงินทดรอง'})
+  t.regex(await letter(), /ตรวจสอบเงินทดรอง/)
+  await writeFixtureInTransaction(deps, (db) => db.updateTable('finding').set({criteria: 'เกณฑ์ใหม่'}).execute())
+  await resubmitForm(t, chief, `${address}/correction`, {draftLetter: 'มห 98'})
+  await resubmitForm(t, chief, `${address}/correction`, {draftLetter: 'มห 99', title: 'ตรวจสอบเงินยืม'})
+  const text = await letter()
+  t.regex(text, /ที่ มห 99 .*ตรวจสอบเงินทดรอง/)
+  t.notRegex(text, /เกณฑ์ใหม่/)
 })
