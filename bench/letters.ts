@@ -7,6 +7,7 @@ import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import {sql} from 'kysely'
 import {setUpLargeSalaryOffice} from '../test/support/modules/salary/large-round.ts'
+import {startOtherPerson} from './people/other-person.ts'
 import {spawnBenchServer} from './people/spawn-server.ts'
 import {runTeardowns, t} from './people/test-context.ts'
 import {createCpuTimeReader, peakMegabytes, pidWithChildren} from './people/usage.ts'
@@ -30,32 +31,12 @@ const server = await spawnBenchServer({DATA_DIR: folder.path, SECRET_FILE: secre
 try {
   const {origin} = server
 
-  async function send(path: string, {method = 'GET', cookie = office.hr.cookie} = {}): Promise<Response> {
-    const response = await fetch(origin + path, {method, headers: {origin, cookie: cookie ?? ''}})
+  async function send(path: string, {method = 'GET'} = {}): Promise<Response> {
+    const response = await fetch(origin + path, {method, headers: {origin, cookie: office.hr.cookie ?? ''}})
     if (!response.ok || response.url.includes('sign-in')) throw new Error(`${path}: ${response.status} ${response.url}`)
     return response
   }
   const download = async (path: string) => (await send(path)).arrayBuffer()
-  const openOtherPage = async () => (await send('/account', {cookie: office.governor.cookie})).arrayBuffer()
-
-  /** Runs `act` while another person keeps opening a page, and returns that person's longest wait. */
-  async function measureLongestWait(name: string, act: () => Promise<unknown>): Promise<number> {
-    const began = performance.now()
-    let isBusy = true
-    const done = act().finally(() => {
-      isBusy = false
-    })
-    let longest = 0
-    while (isBusy) {
-      const start = performance.now()
-      await openOtherPage()
-      longest = Math.max(longest, performance.now() - start)
-      await pause(10)
-    }
-    await done
-    reportDuration(`${name} (another page waits up to ${Math.round(longest)} ms)`, performance.now() - began)
-    return longest
-  }
 
   async function downloadAllParts(): Promise<void> {
     const job = new URL((await send(`${round}/letters/parts`, {method: 'POST'})).url).pathname
@@ -71,7 +52,19 @@ try {
   // Wait until the warm-up and the jobs of the first start have ended.
   const readCpuMs = createCpuTimeReader([server.pid])
   for (let before = Number.NEGATIVE_INFINITY; readCpuMs() - before > 250; await pause(5000)) before = readCpuMs()
-  await openOtherPage()
+  await using otherPerson = await startOtherPerson({url: `${origin}/account`, cookie: office.governor.cookie ?? ''})
+
+  /** Runs `act`, and returns the other person's longest wait meanwhile. */
+  async function measureLongestWait(name: string, act: () => Promise<unknown>): Promise<number> {
+    await otherPerson.takeLongestWait()
+    const began = performance.now()
+    await act()
+    const ms = performance.now() - began
+    const longest = await otherPerson.takeLongestWait()
+    reportDuration(`${name} (another page waits up to ${Math.round(longest)} ms)`, ms)
+    return longest
+  }
+
   reportMemory('the idle server', readPeak())
   const waits = [
     await measureLongestWait('the list of parts', () => download(`${round}/letters/print`)),
