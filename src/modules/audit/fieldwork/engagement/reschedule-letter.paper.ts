@@ -37,7 +37,6 @@ export async function compareScheduledAndNotifiedDates(db: Reader, engagement: E
     periods,
     last,
     edition,
-    isMoved,
     differs: last ? period !== null && periods[last.id] !== period : isMoved,
   }
 }

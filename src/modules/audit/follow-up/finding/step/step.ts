@@ -59,7 +59,7 @@ export async function listFindingSteps(deps: Deps): Promise<FindingStep[]> {
   return findings.flatMap((finding) => listSteps(finding, byFinding.get(finding.id) ?? []))
 }
 
-/** Finds the date on Today of the first response that is still owed to an engagement's first draft letter. */
+/** Finds the earliest due date among the unanswered findings of an engagement's first draft letter. */
 export async function findOpenResponseDueDate(deps: Deps, engagementId: string): Promise<Day | undefined> {
   const steps = (await listFindingSteps(deps)).filter(
     ({kind, finding}) =>
