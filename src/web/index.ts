@@ -71,7 +71,6 @@ export {
   type SignedInAccount,
   type Upload,
 } from './http/context.ts'
-export {readCookie} from './http/cookie.ts'
 export {findUntrustedProxy} from './http/forwarding.ts'
 export {healthMiddleware} from './http/health.ts'
 export {createServerIdleWaiter, inFlightRequestCounterMiddleware} from './http/pages-first.ts'

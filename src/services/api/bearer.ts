@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {sessionCookie} from '#services/accounts'
-import {type Ctx, type Middleware, readCookie} from '#web'
+import type {Ctx, Middleware} from '#web'
 import {authenticateToken} from './authenticate-token.ts'
 import {tokenPrefix} from './token.ts'
 
@@ -12,7 +12,7 @@ export const bearerTokenMiddleware = (deps: Deps): Middleware =>
   function findProgram(ctx, next) {
     const [, secret] = /^Bearer(?: +|$)(.*)$/i.exec(ctx.get('Authorization')) ?? []
     if (secret === undefined) return next()
-    const isPerson = readCookie(ctx, sessionCookie) || ctx.get('Accept').includes('text/html')
+    const isPerson = ctx.cookies.get(sessionCookie) || ctx.get('Accept').includes('text/html')
     if (isPerson && !secret.startsWith(tokenPrefix)) return next()
     ctx.state.byProgram = true
     ctx.req.headers.cookie = undefined

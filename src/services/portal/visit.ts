@@ -2,7 +2,7 @@
 
 import type {Deps} from '#core'
 import {decryptFieldText, encryptFieldText, readJson} from '#lib'
-import {type Ctx, readCookie} from '#web'
+import type {Ctx} from '#web'
 
 const name = 'mukda_visit'
 const idleMs = 30 * 60_000
@@ -15,11 +15,9 @@ export type PortalSession = {code: string; isNew: boolean}
 
 /** Returns functions that set, clear and read the visit cookie of the portal under `path`. */
 export function createPortalSessionCookie({keys, clock}: Pick<Deps, 'keys' | 'clock'>, path: string) {
-  const set = (ctx: Ctx, value: string) =>
-    ctx.append(
-      'Set-Cookie',
-      `${name}=${value}; Path=${path}; HttpOnly; SameSite=Strict${ctx.cookies.secure ? '; Secure' : ''}`,
-    )
+  function set(ctx: Ctx, value: string | null): void {
+    ctx.cookies.set(name, value, {path, httpOnly: true, sameSite: 'strict'})
+  }
   return {
     keep(ctx: Ctx, {code, isNew}: PortalSession): void {
       set(
@@ -27,11 +25,11 @@ export function createPortalSessionCookie({keys, clock}: Pick<Deps, 'keys' | 'cl
         encryptFieldText(keys, `visit ${path}`, JSON.stringify({code, isNew, until: Date.parse(clock.now()) + idleMs})),
       )
     },
-    end: (ctx: Ctx): void => set(ctx, '; Max-Age=0'),
+    end: (ctx: Ctx): void => set(ctx, null),
     of(ctx: Ctx): PortalSession | null {
       try {
         const {until, ...visit} = readJson<PortalSession & {until: number}>(
-          decryptFieldText(keys, `visit ${path}`, readCookie(ctx, name) ?? ''),
+          decryptFieldText(keys, `visit ${path}`, ctx.cookies.get(name) ?? ''),
         )
         return until > Date.parse(clock.now()) ? visit : null
       } catch {

@@ -39,7 +39,7 @@ export function healthMiddleware(deps: Deps): Middleware<RequestState> {
   }
 
   return function answerHealth(ctx, next) {
-    if (ctx.path === '/health' && !ctx.get('Cookie').includes('mukda_session')) return answer(ctx)
+    if (ctx.path === '/health' && !ctx.cookies.get('mukda_session')) return answer(ctx)
     return ctx.path === '/sign-in' && ctx.method === 'POST' ? next().then(() => noteSignIn(ctx)) : next()
   }
 }

@@ -5,7 +5,6 @@ import type {Middleware, Next, ParameterizedContext} from 'koa'
 import {anonymousActor, buildAbility, type Config, type Deps, langs} from '#core'
 import type {Lang} from '#thai'
 import type {Ctx, RequestState} from './context.ts'
-import {readCookie} from './cookie.ts'
 import {isForwarded, needsSecureCookies, noteUntrustedProxy} from './forwarding.ts'
 
 const anonymousAbility = buildAbility([], anonymousActor, new Map())
@@ -15,9 +14,11 @@ const langCookie = 'mukda_lang'
 const parseLang = (value: unknown): Lang | null => langs.find((lang) => lang === value) ?? null
 
 /** The language from the query string, or else from the cookie of the language switch; null if none was chosen. */
-export function getRequestedLanguage(ctx: Pick<ParameterizedContext, 'get' | 'querystring' | 'query'>): Lang | null {
+export function getRequestedLanguage(
+  ctx: Pick<ParameterizedContext, 'cookies' | 'querystring' | 'query'>,
+): Lang | null {
   const requested = ctx.querystring.includes('lang=') ? parseLang(ctx.query.lang) : null
-  return requested ?? parseLang(readCookie(ctx, langCookie))
+  return requested ?? parseLang(ctx.cookies.get(langCookie))
 }
 
 /**

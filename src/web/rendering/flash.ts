@@ -2,7 +2,6 @@
 import {translator} from '#core'
 import type {Message} from '#lib'
 import type {Ctx} from '../http/context.ts'
-import {readCookie} from '../http/cookie.ts'
 
 const flashCookie = 'mukda_said'
 
@@ -18,18 +17,18 @@ export const setFlash = (ctx: Ctx, message?: Message): unknown =>
     : ctx.cookies.set(savedCookie, 'yes', {sameSite: 'lax'})
 
 /** Whether this page will say that something was saved. */
-export const hasFlash = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(readCookie(ctx, flashCookie))
+export const hasFlash = (ctx: Pick<Ctx, 'cookies'>): boolean => Boolean(ctx.cookies.get(flashCookie))
 
 /** Whether the browser was sent here after a change. */
-export const wasRedirectedAfterChange = (ctx: Pick<Ctx, 'get'>): boolean =>
-  Boolean(readCookie(ctx, savedCookie)) || hasFlash(ctx)
+export const wasRedirectedAfterChange = (ctx: Pick<Ctx, 'cookies'>): boolean =>
+  Boolean(ctx.cookies.get(savedCookie)) || hasFlash(ctx)
 
 /**
  * Whether this page follows an accepted form, so that the browser may discard the form's draft. Clears the marker
  * cookie.
  */
 export function consumeFormSavedCookie(ctx: Ctx): boolean {
-  const isMarked = Boolean(readCookie(ctx, savedCookie))
+  const isMarked = Boolean(ctx.cookies.get(savedCookie))
   if (isMarked) ctx.cookies.set(savedCookie, null)
   return ctx.method === 'POST' ? ctx.status < 400 : isMarked || hasFlash(ctx)
 }
@@ -39,7 +38,7 @@ export function consumeFormSavedCookie(ctx: Ctx): boolean {
  * only once.
  */
 export function takeFlash(ctx: Ctx): string | null {
-  const cookie = readCookie(ctx, flashCookie)
+  const cookie = ctx.cookies.get(flashCookie)
   if (!cookie) return null
   ctx.cookies.set(flashCookie, null)
   try {

@@ -1,7 +1,6 @@
 // The demo's tours. A cookie holds the step that the visitor has reached, and every page shows it in a bar.
 import {type Deps, translator} from '#core'
 import type {Ctx} from '../http/context.ts'
-import {readCookie} from '../http/cookie.ts'
 
 /**
  * A guided tour of the demo for one account. Each step's text comes from the messages `tour.<account>.<step>.title` and
@@ -32,7 +31,7 @@ export function setTourStep(ctx: Ctx, at: {account: string; step: number} | null
 }
 
 export function buildDemoTourBar(ctx: Ctx, deps: Deps) {
-  const [sessionId, account, place] = readCookie(ctx, tourCookie)?.split('.') ?? []
+  const [sessionId, account, place] = ctx.cookies.get(tourCookie)?.split('.') ?? []
   const tour = listTours(deps).find((each) => each.account === account)
   const step = Number(place)
   const name = tour?.steps[step - 1]?.name

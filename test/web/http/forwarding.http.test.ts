@@ -52,6 +52,12 @@ test('the cookie that holds a complainant’s receipt code is Secure behind a pr
   t.like(isSecureByName(await nobody.post('/report', complaintInput, forwarded)), {mukda_visit: true})
 })
 
+test('the cookie that holds a receipt code is sent only to its portal, and never to scripts or from other sites', async (t) => {
+  const {nobody} = await setUpComplaintPortal(t)
+  const [cookie = ''] = (await nobody.post('/report', complaintInput)).headers.getSetCookie()
+  t.deepEqual(cookie.toLowerCase().split('; ').slice(1).sort(), ['httponly', 'path=/report', 'samesite=strict'])
+})
+
 test('only a trusted proxy can declare plain HTTP, and a browser that would drop the cookies is told why', async (t) => {
   const plain = {...forwarded, host: 'mukda.example', origin: 'http://mukda.example'}
   const {signIn} = await office(t, {trustedProxies: ['127.0.0.1']})

@@ -3,7 +3,7 @@
 
 import {awaitWriteOrContinueInBackground, buildAbility, type Deps, type Module, mandateAgencyKey} from '#core'
 import {Refusal} from '#lib'
-import {getRequestedLanguage, type Middleware, readCookie} from '#web'
+import {getRequestedLanguage, type Middleware} from '#web'
 import {getCachedActorAndAbility} from '../account/account-actor.ts'
 import {isWithinMinutes, secondFactorTimeoutMinutes} from '../mfa/mfa.ts'
 import {createSessionActivityRecorder, createSessionFinder, wasSessionUsedRecently} from './session.store.ts'
@@ -15,7 +15,7 @@ export function authenticate(deps: Deps): Middleware {
   const sessionOf = createSessionFinder(deps)
   const touch = createSessionActivityRecorder(deps)
   return async function findCaller(ctx, next) {
-    const token = readCookie(ctx, sessionCookie)
+    const token = ctx.cookies.get(sessionCookie)
     if (!token) return next()
     const now = deps.clock.now()
     const today = deps.clock.today()

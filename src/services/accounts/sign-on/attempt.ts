@@ -3,7 +3,7 @@
 
 import {type Deps, findLastRestoreId, type IdentityProvider} from '#core'
 import {decryptFieldText, encryptFieldText, newId, newToken, readJson} from '#lib'
-import {type Ctx, readCookie} from '#web'
+import type {Ctx} from '#web'
 import {setAuthCookie} from '../session/session-cookie.ts'
 import {buildOidcAuthorizationUrl, type OidcChecks} from './provider.ts'
 import type {SignOnMatch} from './sign-on.actions.ts'
@@ -42,7 +42,7 @@ export async function readSignOnAttempt(ctx: Ctx, {db, keys, clock}: Deps): Prom
   const restoreId = await findLastRestoreId(db)
   try {
     const {until, ...attempt} = readJson<SignOnAttempt & {until: number}>(
-      decryptFieldText(keys, purpose, readCookie(ctx, cookie) ?? ''),
+      decryptFieldText(keys, purpose, ctx.cookies.get(cookie) ?? ''),
     )
     return until > Date.parse(clock.now()) && attempt.restoreId === restoreId ? attempt : null
   } catch {
