@@ -1,6 +1,5 @@
 // Encrypts stored values (AES-256-GCM), and computes the blind index that allows exact-match searches on them.
-import {createCipheriv, createDecipheriv, createHmac, createSecretKey, type KeyObject} from 'node:crypto'
-import {pooledRandomBytes} from './random-bytes.ts'
+import {createCipheriv, createDecipheriv, createHmac, createSecretKey, type KeyObject, randomBytes} from 'node:crypto'
 import {releaseBuffer} from './release.ts'
 import type {Keys} from './secrets.ts'
 
@@ -30,7 +29,7 @@ function getKeyObject(key: Buffer): KeyObject {
 
 /** Encrypts bytes. The result is the nonce, the authentication tag and the ciphertext, in that order. */
 export function encryptBytes(key: Buffer, purpose: string, bytes: Uint8Array): Buffer {
-  const nonce = pooledRandomBytes(12)
+  const nonce = randomBytes(12)
   const cipher = createCipheriv('aes-256-gcm', getKeyObject(key), nonce).setAAD(Buffer.from(purpose))
   const body = cipher.update(bytes)
   cipher.final()

@@ -1,23 +1,11 @@
 // Ids are made by the application: 26 characters, ordered by time, never reused.
 
+import {randomInt} from 'node:crypto'
 import {monotonicFactory} from 'ulid'
 import {maxBackwardClockJumpMs, trustedNow} from './clock-leap.ts'
-import {pooledRandomBytes} from './random-bytes.ts'
 
-let bytes = pooledRandomBytes(1024)
-let used = 0
-
-/**
- * Returns a random number from 0 up to 1, for one character of an ID. Random bytes are fetched in batches instead of on
- * every call.
- */
-function random(): number {
-  if (used === bytes.length) {
-    bytes = pooledRandomBytes(1024)
-    used = 0
-  }
-  return (bytes[used++] ?? 0) / 256
-}
+/** Picks one of the 32 characters of an ID. The default generator of `ulid` asks the system for each character. */
+const random = () => randomInt(32) / 32
 
 let next = monotonicFactory(random)
 let latest = 0

@@ -48,7 +48,6 @@ export {
 export {toClientNetwork} from './network.ts'
 export {once} from './once.ts'
 export {buildQrCodeDataUrl} from './qr.ts'
-export {pooledRandomBytes} from './random-bytes.ts'
 export {
   conflict,
   forbidden,

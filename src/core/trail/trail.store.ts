@@ -1,7 +1,7 @@
 // The trail's tables: rows are added and never changed. Payloads are kept apart, so that personal data can be deleted.
 
-import {hash} from 'node:crypto'
-import {type Keys, newId, pooledRandomBytes, readJson} from '#lib'
+import {hash, randomBytes} from 'node:crypto'
+import {type Keys, newId, readJson} from '#lib'
 import {insertMany, insertRowWithCachedSql} from '../db/cached-insert.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import {columnContains} from '../db/dialect.ts'
@@ -41,7 +41,7 @@ export function buildEventRows(keys: Keys, origin: EventOrigin, newEvent: NewEve
   const {at, accountId, actor, address, requestId, storyAt} = origin
   const hasPayload = before !== undefined || after !== undefined || reason !== undefined || storyAt !== undefined
   const body = hasPayload ? JSON.stringify({before, after, reason, storyAt}) : null
-  const salt = body === null ? '' : pooledRandomBytes(16).toString('base64url')
+  const salt = body === null ? '' : randomBytes(16).toString('base64url')
   const payloadHash = body === null ? null : hashPayload(salt, body)
   const event = {
     id,
