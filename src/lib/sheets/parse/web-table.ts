@@ -1,17 +1,21 @@
 // Reads the HTML tables that central government systems export with the extension .xls. Every cell is read as text,
 // without guessing its type.
 import {corruptSheetRefusal, decodedTextToCell, decodeText, type Sheet, type SheetLimits} from '#lib/sheets'
-import {scanHtml} from './html.ts'
+import {type HtmlAttributes, type HtmlSink, scanHtml} from './html.ts'
 import {SheetBuilder} from './sheet-builder.ts'
-import type {XmlSink} from './xml.ts'
 
 const breaks = new Set('br p div li caption h1 h2 h3 h4 h5 h6'.split(' '))
 const tableTags = new Set('table thead tbody tfoot tr td th'.split(' '))
 const strikes = new Set(['s', 'strike', 'del'])
-const hidden = /display\s*:\s*none|\shidden(?:[\s=]|$)/i
-const spans = {rows: /\browspan\s*=\s*["']?(\d{1,7})/i, columns: /\b(?:col)?span\s*=\s*["']?(\d{1,7})/i}
+const noAttributes: HtmlAttributes = new Map()
 
-const span = (attributes: string, of: keyof typeof spans) => Number(spans[of].exec(attributes)?.[1]) || 1
+const isHidden = (attributes: HtmlAttributes) =>
+  attributes.has('hidden') || /display\s*:\s*none/i.test(attributes.get('style') ?? '')
+
+const isStruck = (attributes: HtmlAttributes) => attributes.get('style')?.includes('line-through') === true
+
+const span = (attributes: HtmlAttributes, name: 'rowspan' | 'colspan' | 'span') =>
+  Number(/^\s*\d{1,7}/.exec(attributes.get(name) ?? '')?.[0]) || 1
 
 /**
  * Parses an HTML page into one sheet, as a spreadsheet program would: tables are stacked, and each line outside them is
@@ -24,7 +28,7 @@ export function parseHtmlSheets(bytes: Uint8Array, limits: SheetLimits): Sheet[]
   return page.end()
 }
 
-class HtmlTableParser implements XmlSink {
+class HtmlTableParser implements HtmlSink {
   readonly #built: SheetBuilder
   /** For each column, the last row that is covered by a `rowspan` from above. */
   readonly #covered: Uint32Array
@@ -34,8 +38,8 @@ class HtmlTableParser implements XmlSink {
    * The HTML attributes of the `<tr>` and the cell currently being parsed. Each is null when the parser is outside such
    * an element.
    */
-  #ofRow: string | null = null
-  #ofCell: string | null = null
+  #ofRow: HtmlAttributes | null = null
+  #ofCell: HtmlAttributes | null = null
   #rowHasText = false
   #rowIsStruck = false
   #text = ''
@@ -53,16 +57,16 @@ class HtmlTableParser implements XmlSink {
     this.#covered = new Uint32Array(limits.columns)
   }
 
-  open(tag: string, attributes: string): void {
+  open(tag: string, attributes: HtmlAttributes): void {
     if (tag === 'table' && this.#ofCell !== null && this.#rowHasText) this.#inner += 1
     else if (this.#isBreak(tag)) this.#endLine()
     else if (tag === 'td' || tag === 'th') {
       this.#endCell()
-      this.#ofRow ??= ''
+      this.#ofRow ??= noAttributes
       this.#ofCell = attributes
     } else if (tag === 'col') this.#addColumns(attributes)
     else if (tableTags.has(tag)) this.#beginRows(tag, attributes)
-    this.#struck ||= strikes.has(tag) || attributes.includes('line-through')
+    this.#struck ||= strikes.has(tag) || isStruck(attributes)
   }
 
   text(text: string): void {
@@ -91,12 +95,12 @@ class HtmlTableParser implements XmlSink {
     return breaks.has(tag) || (this.#inner > 0 && tableTags.has(tag))
   }
 
-  #beginRows(tag: string, attributes: string): void {
+  #beginRows(tag: string, attributes: HtmlAttributes): void {
     // An empty row that only wraps another table is layout, and does not become a sheet row.
     if (tag === 'table' && !this.#rowHasText) this.#ofRow = this.#ofCell = null
     this.#endRow()
     if (tag === 'table') this.#tables += 1
-    this.#rowIsStruck = tag === 'tr' && attributes.includes('line-through')
+    this.#rowIsStruck = tag === 'tr' && isStruck(attributes)
     if (tag === 'tr') this.#ofRow = attributes
     else this.#endSpans()
   }
@@ -107,10 +111,10 @@ class HtmlTableParser implements XmlSink {
     this.#covered.fill(0)
   }
 
-  #addColumns(attributes: string): void {
+  #addColumns(attributes: HtmlAttributes): void {
     const from = this.#column
-    this.#column += span(attributes, 'columns')
-    if (hidden.test(attributes)) this.#built.hideColumns(from, this.#column - 1)
+    this.#column += span(attributes, 'span')
+    if (isHidden(attributes)) this.#built.hideColumns(from, this.#column - 1)
   }
 
   #endLine(): void {
@@ -123,8 +127,8 @@ class HtmlTableParser implements XmlSink {
     if (this.#ofCell !== null) {
       while ((this.#covered[this.#column] ?? 0) >= this.#row) this.#column += 1
       const left = this.#column
-      const bottom = this.#row + span(this.#ofCell, 'rows') - 1
-      this.#column += span(this.#ofCell, 'columns')
+      const bottom = this.#row + span(this.#ofCell, 'rowspan') - 1
+      this.#column += span(this.#ofCell, 'colspan')
       this.#covered.fill(bottom, left, this.#column)
       this.#built.add(left, cell, this.#struck || this.#rowIsStruck)
       this.#built.merge({top: this.#row, left, bottom, right: this.#column - 1})
@@ -141,7 +145,7 @@ class HtmlTableParser implements XmlSink {
 
   #endRow(): void {
     this.#endCell()
-    if (this.#ofRow !== null) this.#built.endRow(this.#row++, hidden.test(this.#ofRow))
+    if (this.#ofRow !== null) this.#built.endRow(this.#row++, isHidden(this.#ofRow))
     this.#ofRow = null
     this.#column = 0
     this.#rowHasText = this.#rowIsStruck = false

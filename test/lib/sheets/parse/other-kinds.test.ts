@@ -128,6 +128,16 @@ test('an HTML table is read as literal text in UTF-8 or Windows-874, and is neve
   await t.throwsAsync(parseSheets(Buffer.from('<table><tr><td>25,4')), {message: /corrupt/})
 })
 
+test('an HTML table is read with any named entity, a `>` within an attribute, and stray closing tags', async (t) => {
+  const page = `<div><font><table><xml><x:Name>Sheet1</x:Name></xml>
+    <tr title="a hidden row"><td title="1 > 0">2 &times; 3</div></font></td><td>&copy;</td></tr>
+    <tr hidden><td COLSPAN="2" style="text-decoration: line-through">ก</td><td>ข</td></tr></table>`
+  t.deepEqual((await parseSheets(Buffer.from(page)))[0]?.rows, [
+    {row: 1, cells: ['2 × 3', '©']},
+    {row: 2, cells: ['ก', null, 'ข'], hidden: true, struck: true},
+  ])
+})
+
 test('any table that another library writes as .ods, XML or HTML is parsed identically to its .xlsx version', async (t) => {
   const text = fc.string({unit: fc.constantFrom(...'กำ่a01<>&"\'/-'), minLength: 1})
   const table = fc.array(fc.array(fc.oneof(text, fc.integer(), fc.constant(null)), {maxLength: 5}), {maxLength: 5})
