@@ -1,4 +1,5 @@
 // Finds the parts of a workbook: the worksheets, the shared texts and the styles.
+import {posix} from 'node:path'
 import {Refusal} from '#lib'
 import {isXmlTrue, readXmlAttribute, scanXml, type XmlSink} from './xml.ts'
 import type {ZipParts} from './zip-parts.ts'
@@ -67,14 +68,8 @@ async function readRelations(parts: ZipParts, of: string): Promise<Relation[]> {
  * Resolves a relationship's target to a path in the zip archive. A target with a leading slash is relative to the
  * archive's root, and any other target to the folder of the referring file.
  */
-function resolve(folder: string, target: string): string {
-  const steps: string[] = target.startsWith('/') ? [] : folder.split('/').filter(Boolean)
-  for (const step of target.replaceAll('\\', '/').split('/')) {
-    if (step === '..') steps.pop()
-    else if (step !== '' && step !== '.') steps.push(step)
-  }
-  return steps.join('/')
-}
+const resolve = (folder: string, target: string): string =>
+  posix.resolve('/', folder, target.replaceAll('\\', '/')).slice(1)
 
 type SheetEntry = {name: string; id: string; hidden: boolean}
 
