@@ -5,6 +5,7 @@ import test from 'ava'
 import {openDatabase, readConfig} from '#core'
 import {readKeys} from '#lib'
 import {addDays, fiscalYearEnd, fiscalYearOf} from '#thai'
+import {encodeWindows874} from '../lib/sheets/parse/other-formats.ts'
 import {dropTrailTriggers, recordTestEvents} from '../services/seals/support.ts'
 import {depsWithDatabase} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
@@ -87,7 +88,7 @@ once(
     const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
     writeFileSync(answers, '{')
     t.is((await bring('--answers', answers)).code, 2)
-    writeFileSync(answers, JSON.stringify({'unit:สสจ': health}))
+    writeFileSync(answers, encodeWindows874(JSON.stringify({'unit:สสจ': health})))
     t.is((await bring('--dry-run', '--answers', answers)).code, 0)
     const params = await bring()
     t.is(params.code, 1)
@@ -102,7 +103,8 @@ once(
   async (t) => {
     const {run, folder} = await setUpCommandLineRunner(t)
     const facts = join(folder, 'facts.json')
-    writeFileSync(facts, JSON.stringify({birthDate: '1967-10-02', retiresOn: '2027-10-01'}))
+    // Windows PowerShell redirects output to a file in UTF-16.
+    writeFileSync(facts, `\ufeff${JSON.stringify({birthDate: '1967-10-02', retiresOn: '2027-10-01'})}`, 'utf16le')
     const one = await run(
       'rules',
       'eval',

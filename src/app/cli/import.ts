@@ -6,7 +6,7 @@ import {fileURLToPath} from 'node:url'
 import {z} from 'zod'
 import {type Deps, isDiskFullError} from '#core'
 import {conflict} from '#lib'
-import {checkFileSize} from '#lib/sheets'
+import {checkFileSize, decodeText} from '#lib/sheets'
 import type {ImportAnswers} from '#lib/tables'
 import {findRootUnitId} from '#modules/compliance'
 import {exampleUnitsCsvUrl, findUnitByName, type ImportReport, importOfficials, importUnits} from '#modules/personnel'
@@ -36,7 +36,7 @@ const answersFile = z.union([
 
 async function readAnswersFile(file: string | undefined): Promise<ImportAnswers> {
   if (file === undefined) return {}
-  const text = new TextDecoder().decode(await fileBytes(file))
+  const text = decodeText(await fileBytes(file))
   try {
     return answersFile.parse(JSON.parse(text))
   } catch {

@@ -1,5 +1,5 @@
 import {readFileSync} from 'node:fs'
-import {text} from 'node:stream/consumers'
+import {buffer} from 'node:stream/consumers'
 import {fileURLToPath} from 'node:url'
 import {
   type Catalogue,
@@ -13,6 +13,7 @@ import {
   toDisplayedOutcome,
 } from '#core/rules/engine'
 import type {Message} from '#lib'
+import {decodeText} from '#lib/sheets'
 import {modules} from '../modules.ts'
 import {
   type Command,
@@ -74,7 +75,7 @@ async function evaluate(
   json: boolean | undefined,
 ): Promise<ExitCode> {
   if (!file) throw new UsageError('noFacts', {option: '--facts'})
-  const input = parse(file === '-' ? await text(process.stdin) : read(file))
+  const input = parse(decodeText(file === '-' ? await buffer(process.stdin) : read(file)))
   const formatMessage = (message: Message) => t(message.key, message.values)
   if (id === undefined) {
     if (!Array.isArray(input)) throw new UsageError('notList', {fields: '{rule, asOf, facts}'})
@@ -99,9 +100,9 @@ const formatEvaluation = (one: CompletedEvaluation | FailedRuleEvaluation): stri
     ? `${one.rule}: ${one.error}`
     : `${one.rule}: ${t(`outcome.${toDisplayedOutcome(one.outcome, one.missed)}`)}${one.dueOn ? ` (${one.dueOn})` : ''}`
 
-function read(file: string): string {
+function read(file: string): Buffer {
   try {
-    return readFileSync(file, 'utf8')
+    return readFileSync(file)
   } catch (error) {
     throw new UsageError('unreadable', {file, reason: (error as Error).message})
   }

@@ -1,26 +1,39 @@
-// Finds the encoding of a text file from its bytes.
-import {isUtf8} from 'node:buffer'
+// Decodes text files that people have saved. `jschardet` finds the encoding.
+import {createRequire} from 'node:module'
+import {once} from '#lib'
 import type {Cell} from './cell.ts'
 
 const replacement = '\ufffd'
-const sampleBytes = 1024 * 1024
+
+/** Loads the detector on first use, because reading its models would slow down every start. */
+const loadDetector = once((): typeof import('jschardet') => createRequire(import.meta.url)('jschardet'))
 
 /**
- * Detects UTF-16 by its byte order mark or, without one, by the high bytes of Latin and Thai letters in every second
- * position. Returns null for other encodings.
+ * The encodings that Thai offices use, each with its label for `TextDecoder`. Without this limit, a short Thai text can
+ * be taken for another script. `utf-16` is a file with a byte order mark. Big-endian text without that mark is left
+ * out, because the detector takes some little-endian Thai text for it.
  */
-export function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le'
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be'
-  const head = bytes.subarray(0, 512)
-  const highAt = (place: number) =>
-    head.filter((byte, at) => at % 2 === place && (byte === 0 || byte === 0x0e)).length > head.length * 0.45
-  if (highAt(1)) return 'utf-16le'
-  return highAt(0) ? 'utf-16be' : null
+const decoderLabels: Record<string, string> = {
+  ascii: 'utf-8',
+  'utf-8': 'utf-8',
+  'utf-16': 'utf-16le',
+  'utf-16-le': 'utf-16le',
+  cp874: 'windows-874',
 }
 
-const createDecoder = (bytes: Uint8Array) =>
-  new TextDecoder(detectUtf16(bytes) ?? (isMostlyUtf8(bytes) ? 'utf-8' : 'windows-874'))
+const detectionOptions = {
+  includeEncodings: Object.keys(decoderLabels),
+  noMatchEncoding: 'utf-8',
+  compatNames: false,
+  // The first Thai letter of a ledger may follow thousands of rows of codes and amounts.
+  maxBytes: 4 * 1024 * 1024,
+}
+
+function createDecoder(bytes: Uint8Array) {
+  const {encoding} = loadDetector().chardet.detect(bytes, detectionOptions)
+  // The detector gives both byte orders one name, but `TextDecoder` must be told the order.
+  return new TextDecoder(encoding === 'utf-16' && bytes[0] === 0xfe ? 'utf-16be' : decoderLabels[encoding ?? 'utf-8'])
+}
 
 /** Decodes text in UTF-16, UTF-8 or Windows-874, detecting the encoding. Invalid bytes become U+FFFD. */
 export const decodeText = (bytes: Uint8Array): string => createDecoder(bytes).decode(bytes)
@@ -40,18 +53,6 @@ export function* decodeTextChunks(bytes: Uint8Array): Generator<string, undefine
     rest = end > 0 ? text.slice(end) : rest + text
   }
   yield rest + decoder.decode()
-}
-
-/**
- * Guesses whether text is UTF-8 (possibly damaged) rather than the Thai encoding Windows-874. Windows-874 bytes often
- * form valid UTF-8 by chance, so only sequences that decode to Thai letters count as evidence. Windows-874 text rarely
- * produces such a sequence; the syllable เธอ is one that does.
- */
-function isMostlyUtf8(bytes: Uint8Array): boolean {
-  if (isUtf8(bytes) || (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf)) return true
-  const first = bytes.findIndex((byte) => byte > 127)
-  const text = new TextDecoder().decode(bytes.subarray(first, first + sampleBytes))
-  return text.replace(/[^ก-๛]+/g, '').length > text.replace(/[^\ufffd]+/g, '').length
 }
 
 /** Converts decoded text to a cell: null if the text is empty, and an `UnreadableCell` if it had invalid bytes. */

@@ -1,6 +1,6 @@
 // Finds the kind of a file from its content, because names can be wrong.
 import {Refusal} from '#lib'
-import {decodeText, detectUtf16} from './encoding.ts'
+import {decodeText} from './encoding.ts'
 import {binaryWorkbookTooLargeRefusal, encryptedSheetRefusal, sheetLimits} from './limits.ts'
 
 /**
@@ -65,9 +65,8 @@ export async function detectSheetFormat(bytes: Uint8Array): Promise<SheetFormat>
   if (zipMarks.some((mark) => begins.startsWith(mark))) return zipFormat(file)
   if (begins === oldOfficeMark) return oldFormat(file)
   if (bareRecords.test(begins)) return 'xls'
-  const head = file.subarray(0, sampleBytes)
-  const text = decodeText(head)
-  if (!isText(detectUtf16(head) ? Buffer.from(text) : head)) throw await wrongKindRefusal(file)
+  const text = decodeText(file.subarray(0, sampleBytes))
+  if (!isText(Buffer.from(text))) throw await wrongKindRefusal(file)
   if (text.startsWith('{\\rtf') || text.startsWith('%PDF-')) throw await wrongKindRefusal(file)
   return markup.test(text) ? markupFormat(decodeText(file.subarray(0, 16 * sampleBytes))) : 'csv'
 }

@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {listDutyItems} from '#modules/duties'
 import {dutyKinds, editorRolesByDutyKind} from '#modules/duties/duty.ts'
+import {encodeWindows874} from '../../lib/sheets/parse/other-formats.ts'
 import type {Client, TestResponse} from '../../support/app.ts'
 import {buildTestPdf, downloadPdfPages} from '../../support/formats/pdf.ts'
 import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
@@ -33,6 +34,13 @@ async function office(t: ExecutionContext) {
     all.hr.postJson(`${duty.address}/item`, {title: 'ผู้บริหาร', ownerId: all.hr.accountId, dueOn: '30/4/2570', ...fields})
   return {...all, duty, codes, add}
 }
+
+test('an office’s list file that was saved in Windows-874 is read with its Thai titles', async (t) => {
+  const {list, year} = await setUpYearlyDutiesOffice(t)
+  const items = [{code: 'O1', title: 'โครงสร้างหน่วยงาน', demands: [], due: '04-30'}]
+  list('openness', 2570, encodeWindows874(JSON.stringify({source: 'คู่มือ', certainty: 'confirmed', items})))
+  t.is((await (await year('openness')).item('O1')).title, 'โครงสร้างหน่วยงาน')
+})
 
 test('exporting and re-importing any shipped checklist leaves it unchanged', async (t) => {
   const {deps, as, year} = await setUpYearlyDutiesOffice(t)

@@ -1,5 +1,5 @@
 // Reads the XML of a spreadsheet's parts as it arrives. Document types are refused, so there are no custom entities and
-// nothing is fetched.
+// nothing is fetched. With `htmlparser2`, a large workbook takes twice as long to read (decision 6).
 import {corruptSheetRefusal, sheetLimits} from '#lib/sheets'
 
 const space = 32

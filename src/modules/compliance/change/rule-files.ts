@@ -4,6 +4,7 @@ import type {Translate} from '#core'
 import {isLegalBasisUnconfirmed, type Rule, type RuleFile} from '#core/rules'
 import {type Catalogue, legacyRuleParameterValues, readOneRule, runRuleCases} from '#core/rules/engine'
 import {invalid, invalidField, type Problem, readWholeContent} from '#lib'
+import {decodeText} from '#lib/sheets'
 import type {Upload} from '#web'
 import {buildFieldError} from '#web/fields'
 import {toRuleChangeProblems, upgradeImportedRule} from './apply.ts'
@@ -34,9 +35,10 @@ const withoutControls = (_: string, value: unknown) =>
 async function parseJsonUpload({name, content}: Upload): Promise<unknown> {
   if (content.size > maxKilobytes * 1000)
     throw invalidField('files', 'ruleChange.problem.large', {name, most: maxKilobytes})
-  const bytes = await readWholeContent(content)
+  const text = decodeText(await readWholeContent(content))
+  if (text.includes('\ufffd')) throw invalidField('files', 'ruleChange.problem.notJson', {name})
   try {
-    return JSON.parse(new TextDecoder('utf-8', {fatal: true}).decode(bytes), withoutControls)
+    return JSON.parse(text, withoutControls)
   } catch {
     throw invalidField('files', 'ruleChange.problem.notJson', {name})
   }

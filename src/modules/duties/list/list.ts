@@ -7,7 +7,8 @@ import {fileURLToPath} from 'node:url'
 import {z} from 'zod'
 import type {Deps} from '#core'
 import {ruleCertainties} from '#core/rules'
-import {createObjectCache, Refusal} from '#lib'
+import {createObjectCache, Refusal, readText} from '#lib'
+import {decodeText} from '#lib/sheets'
 import {buddhistEraYearOffset, type Day, isDay} from '#thai'
 import type {DutyItemTable, DutyKind} from '../duty.ts'
 import {type ChecklistItemMatchFields, type LivePageOption, matchRewordedTitles} from './reworded-titles.ts'
@@ -65,7 +66,8 @@ function findChecklistFile({config}: Pick<Deps, 'config'>, kind: DutyKind, fisca
 
 function readJsonFile(path: string): unknown {
   try {
-    return JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, ''))
+    // The supplied lists are UTF-8, so they need not load the detector of encodings.
+    return JSON.parse(path.startsWith(suppliedChecklistsDir) ? readText(path) : decodeText(readFileSync(path)))
   } catch {
     return 'no JSON'
   }

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as fc from 'fast-check'
 import {sheetLimits} from '#lib/sheets'
-import {parseCsvSheets} from '#lib/sheets/parse'
+import {parseCsvSheets, parseSheets} from '#lib/sheets/parse'
 import {writeCsv} from '#lib/sheets/write-csv.ts'
 import {encodeWindows874} from './other-formats.ts'
 
@@ -22,6 +22,11 @@ test('UTF-8 is read with or without a BOM, and other bytes are read as Windows-8
   t.deepEqual(parse(text).rows[1]?.cells, expected)
   t.deepEqual(parse(`\ufeff${text}`).rows, parse(text).rows)
   t.deepEqual(parse(encodeWindows874(text)).rows, parse(text).rows)
+})
+
+test('Thai text that begins only after many rows of numbers is read in UTF-8 and in Windows-874', (t) => {
+  const text = `${'0011,25470.50\n'.repeat(20_000)}น้ำฝน,ใจดี`
+  for (const file of [text, encodeWindows874(text)]) t.deepEqual(parse(file).rows.at(-1)?.cells, ['น้ำฝน', 'ใจดี'])
 })
 
 test('CSV row numbers match those in a spreadsheet: an empty line advances the number, and a line break inside quotes does not', (t) => {
@@ -82,7 +87,6 @@ test('a table is parsed identically with any separator, encoding and title lines
   const encoding = fc.constantFrom<(text: string) => Uint8Array>(
     (text) => Buffer.from(text),
     encodeWindows874,
-    (text) => Buffer.from(text, 'utf16le'),
     (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
     (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
   )
@@ -98,6 +102,15 @@ test('a table is parsed identically with any separator, encoding and title lines
     },
   )
   fc.assert(property, {seed: 1, numRuns: 400})
+})
+
+test('UTF-16 without a byte order mark is either read or refused, and is never read in the wrong byte order', async (t) => {
+  const read = (text: string) => parseSheets(Buffer.from(text, 'utf16le'))
+  t.deepEqual((await read('ชื่อ,email\r\nสมชาย,somchai@example.org'))[0]?.rows[1]?.cells, [
+    'สมชาย',
+    'somchai@example.org',
+  ])
+  await t.throwsAsync(read('ชื่อ,วุฒิ\r\nน้ำฝน,ตรี'), {message: 'invalid: sheet.unknownKind'})
 })
 
 test('a single-column file is not split at the commas in its amounts and sentences', (t) => {

@@ -207,7 +207,7 @@ test('an unreadable rule change, or a rule that throws on a record, does not aff
   t.is((await model('/compliance/rules')).warning.items[0].href, change)
 })
 
-const upload = (client: Client, ...texts: string[]) =>
+const upload = (client: Client, ...texts: (string | Buffer)[]) =>
   client.upload(
     `${changes}/import`,
     {reason: 'จากจังหวัดอื่น'},
@@ -228,6 +228,7 @@ test('another province can import exported rule files, and errors name their loc
   const refusals = [
     [[rule], /สองไฟล์ของเกณฑ์เดียวกัน คือ/],
     [[rule, '{'], /1.json ไม่ใช่ไฟล์เกณฑ์/],
+    [[rule.replace(shorter.title, '\ufffd'), cases], /0.json ไม่ใช่ไฟล์เกณฑ์/],
     [[rule, cases + ' '.repeat(100_000)], /มีขนาดเกิน/],
     [[rule.replace('"fact": "absentSince"', '"fact": "absentSinse"'), cases], /applies.all\[1\].fact[^<]*absentSince/],
     [[rule.replace('2027-01-13', '2027-01-14'), cases], /versions\[1\].from/],
@@ -243,7 +244,11 @@ test('another province can import exported rule files, and errors name their loc
   t.is((await upload(await as({roles: ['centre-head']}), rule, cases)).status, 403)
   await approve(
     (
-      await upload(hr, cases, `\uFEFF${rule.replaceAll('\n', '\r\n').replace(shorter.title, '$&\\u0000')}`)
+      await upload(
+        hr,
+        Buffer.from(`\uFEFF${cases}`, 'utf16le'),
+        `\uFEFF${rule.replaceAll('\n', '\r\n').replace(shorter.title, '$&\\u0000')}`,
+      )
     ).location?.replace(/\?.*/, '') ?? '',
   )
   t.is(await outcome(), 'breached')

@@ -28,9 +28,9 @@ export async function setUpYearlyDutiesOffice(t: ExecutionContext) {
     return Object.assign(nobody.as(who.cookie), who)
   }
 
-  function list(kind: DutyKind, year: number, items: object[] | string) {
+  function list(kind: DutyKind, year: number, items: object[] | Buffer | string) {
     mkdirSync(join(dataDir, 'duties', kind), {recursive: true})
-    const text = typeof items === 'string' ? items : JSON.stringify({source: 'คู่มือ', certainty: 'confirmed', items})
+    const text = Array.isArray(items) ? JSON.stringify({source: 'คู่มือ', certainty: 'confirmed', items}) : items
     writeFileSync(join(dataDir, 'duties', kind, `${year}.json`), text)
   }
 
