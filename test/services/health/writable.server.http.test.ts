@@ -73,7 +73,7 @@ onceOf(test)(
   async (t) => {
     const middleware = healthMiddleware(await testDeps(t))
     async function statusAfter(status: number) {
-      const probe = {path: '/health', get: () => '', set() {}, status: 0}
+      const probe = {path: '/health', cookies: new Map(), set() {}, status: 0}
       for (const ctx of [{path: '/sign-in', method: 'POST', status}, probe])
         await middleware(ctx as never, async () => {})
       return probe.status
