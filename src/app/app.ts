@@ -2,7 +2,7 @@ import Koa from 'koa'
 import {type Deps, isClusterUnresponsive, runReadOnlyRequest} from '#core'
 import {trafficLogMiddleware} from '#modules/privacy'
 import {authenticate, requireSignIn} from '#services/accounts'
-import {bearerTokenMiddleware} from '#services/api'
+import {bearerTokenMiddleware, operationsMiddleware} from '#services/api'
 import {isSetupUpload, refuseWhileRestoring} from '#services/backup'
 import {fileLimitMiddleware} from '#services/files'
 import {lazyMetricsMiddleware} from '#services/health'
@@ -78,6 +78,7 @@ export function createApp(
   app.use(buildPublicRouter(deps).routes() as Koa.Middleware<RequestState>)
   app.use(requireSignIn())
   app.use(fileLimitMiddleware(deps))
+  app.use(operationsMiddleware(deps))
   app.use(pagesMiddleware(deps))
   app.on('error', (err) => deps.log[hasClientLeft(err) ? 'debug' : 'error']({err}))
   return app

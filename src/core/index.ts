@@ -154,7 +154,7 @@ export {
 export {awaitPendingAccessLogWrites, awaitWriteOrContinueInBackground, recordReadAccess} from './record-access.ts'
 export type {RecordKind} from './record-kind.ts'
 export {formatTrailActor} from './trail/actor-name.ts'
-export type {Alert, AlertValue, NewEvent} from './trail/event.ts'
+export {type Alert, type AlertValue, isReadAccessEvent, type NewEvent} from './trail/event.ts'
 export {eventMac, serialiseEvent} from './trail/event-mac.ts'
 export {buildRestoreEventRows, findLastRestoreId, type RestoreRecord} from './trail/restore-event.ts'
 export type {EventTable} from './trail/tables.ts'

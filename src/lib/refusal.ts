@@ -8,7 +8,12 @@
 export type Message = {key: string; values?: Record<string, string | number>}
 
 /** One problem with a form; `field` is the input's name, or '' for the form as a whole. */
-export type Problem = {field: string; message: Message}
+export type Problem = {
+  field: string
+  message: Message
+  /** Set if the value is only doubtful. Names the checkbox with which the user confirms it. */
+  confirmedBy?: string
+}
 
 /** A link to the page where the user can resolve a refusal, passed as its `detail.remedy`. `label` is a message key. */
 export type RefusalFixLink = {label: string; href: string}

@@ -13,14 +13,13 @@ export {
   withdrawalButton,
   withdrawalForm,
 } from './forms/correction-form.ts'
-export {resolveEnglishLabel} from './forms/english-labels.ts'
 export * as field from './forms/field.ts'
 export {rowField} from './forms/field.ts'
 export {
   buildFormWidgets,
   type Fields,
+  flattenFormFields,
   type Input,
-  listEnglishOptions,
   parseFields,
   type VersionedInput,
   type WidgetOverrides,
@@ -46,8 +45,9 @@ export {
   formRoute,
   getCallerWithSubmissionId,
   initialFormState,
+  type OpenedForm,
 } from './forms/form-route.ts'
-export {alsoReads} from './forms/ignored-fields.ts'
+export {getInitialFormValues} from './forms/merge.ts'
 export {rowSchema} from './forms/row-schema.ts'
 export {
   buildCheckboxListPage,
@@ -97,7 +97,7 @@ export {buildPager, withQuery} from './lists/paging.ts'
 export {sendWorkbook} from './lists/send-workbook.ts'
 export {
   buildPublicRouter,
-  findRoutePattern,
+  findFormRequest,
   loadModuleRoutes,
   type PageRouteRegistrar,
   pagesMiddleware,

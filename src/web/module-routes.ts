@@ -71,11 +71,19 @@ async function findRoute(deps: Deps, method: string, path: string) {
 }
 
 /**
- * Returns the path pattern of the route that matches this method and path, such as `/accounts/grants/:id`. Returns null
- * if no route matches.
+ * Finds the form that is submitted to `url`, and builds a request for it from the current request and `state`.
+ * @throws Refusal not-found
  */
-export const findRoutePattern = async (deps: Deps, method: string, path: string): Promise<string | null> =>
-  (await findRoute(deps, method, path))?.route.path.toString() ?? null
+export async function findFormRequest(deps: Deps, ctx: Ctx, url: string, state: Partial<RequestState> = {}) {
+  const {pathname: path, searchParams} = new URL(url, 'http://localhost')
+  const found = await findRoute(deps, 'POST', path)
+  const form = found && findFormByAction(found.router, String(found.route.path))
+  if (!form) throw notFound()
+  const params = found.route.params(path, found.route.captures(path))
+  const query = {query: Object.fromEntries(searchParams), querystring: String(searchParams)}
+  const request = {url, path, params, ...query, state: {...ctx.state, ...state}}
+  return {form, ctx: Object.create(ctx, Object.getOwnPropertyDescriptors(request)) as Ctx}
+}
 
 /**
  * Replays a form submission that was sent to `url` earlier, without affecting the current response.
@@ -87,14 +95,8 @@ export async function replayFormSubmission(
   url: string,
   sent: Pick<RequestState, 'caller' | 'body' | 'uploads'>,
 ) {
-  const {pathname: path, searchParams} = new URL(url, 'http://localhost')
-  const found = await findRoute(deps, 'POST', path)
-  const form = found && findFormByAction(found.router, String(found.route.path))
-  if (!form) throw notFound()
-  const params = found.route.params(path, found.route.captures(path))
-  const query = {query: Object.fromEntries(searchParams), querystring: String(searchParams)}
-  const request = {url, path, params, ...query, state: {...ctx.state, ...sent}}
-  await form.submit(Object.create(ctx, Object.getOwnPropertyDescriptors(request)))
+  const request = await findFormRequest(deps, ctx, url, sent)
+  await request.form.submit(request.ctx)
 }
 
 /** Loads the code of all pages in advance, awaiting `between` before each module. */

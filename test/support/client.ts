@@ -22,8 +22,13 @@ export type Client = {
     fields?: Record<string, string | string[]>,
     headers?: Record<string, string>,
   ): Promise<TestResponse>
-  postJson(path: string, fields?: object): Promise<TestResponse>
-  upload(path: string, fields: Record<string, string | string[]>, files: SentFile | SentFile[]): Promise<TestResponse>
+  postJson(path: string, fields?: object, headers?: Record<string, string>): Promise<TestResponse>
+  upload(
+    path: string,
+    fields: Record<string, string | string[]>,
+    files: SentFile | SentFile[],
+    headers?: Record<string, string>,
+  ): Promise<TestResponse>
 }
 
 type SentFile = {field: string; name: string; bytes: Uint8Array}
@@ -102,14 +107,15 @@ export function createTestClient(url: string, agent: Agent, cookie: string | nul
     get: (path, headers) => ask(path, null, headers),
     getJson: (path) => ask(path, null, json),
     post: (path, fields = {}, headers) => ask(path, form(fields), {...asForm, ...headers}),
-    postJson: (path, fields = {}) => ask(path, JSON.stringify(fields), {...json, 'content-type': 'application/json'}),
-    upload: async (path, fields, files) => {
+    postJson: (path, fields = {}, headers) =>
+      ask(path, JSON.stringify(fields), {...json, 'content-type': 'application/json', ...headers}),
+    upload: async (path, fields, files, headers) => {
       const body = new FormData()
       for (const [name, value] of Object.entries(fields)) for (const each of [value].flat()) body.append(name, each)
       for (const file of [files].flat())
         body.append(file.field, new Blob([file.bytes as Uint8Array<ArrayBuffer>]), file.name)
       const encoded = new Response(body)
-      return ask(path, Buffer.from(await encoded.arrayBuffer()), Object.fromEntries(encoded.headers))
+      return ask(path, Buffer.from(await encoded.arrayBuffer()), {...Object.fromEntries(encoded.headers), ...headers})
     },
   }
 }

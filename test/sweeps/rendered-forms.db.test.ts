@@ -3,11 +3,11 @@ import test, {type ExecutionContext} from 'ava'
 import {type Module, translator} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {conflict, invalid} from '#lib'
-import {allRoutes} from '#services/api/description.ts'
 import {type Ctx, findFormByAction, loadModuleRoutes, type Router} from '#web'
 import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
+import {allRoutes} from '../support/pages/all-routes.ts'
 import {watchNumbersInTemplateConditions} from '../support/pages/figures.ts'
 import {fillAndSend} from '../support/pages/fill-form.ts'
 import {fillTextareas} from '../support/pages/long-form.ts'
@@ -143,7 +143,7 @@ onceOf(test)(
     const accepted = new Set<string>()
     for (const found of forms) {
       const {user, form} = found
-      const {status, message, unseen, ignored} = await fillAndSend(found)
+      const {status, message, unseen} = await fillAndSend(found)
       const isAccepted = status < 400 || message === thai(rolledBack)
       if (isAccepted) accepted.add(routeOf(form.action))
       const probe = await sendPost(user, {
@@ -162,8 +162,6 @@ onceOf(test)(
         // Also look for each missing field by its HTML ID. A group of choices with no options has no inputs, but still
         // counts as being on the page.
         ...unseen.filter((name) => !probe.body.includes(`id="f-${name}"`)).map((name) => `lacks ${name}`),
-        // A program that sends back what the page offers must not be told that a field was ignored.
-        ...ignored.map((name) => `ignores ${name.replace(/[0-9A-Z]{26}|\d+/g, '#')}`),
         ...(version && String(sent) !== version ? [`sends version '${sent}' for ${version}`] : []),
         ...(saysWhy ? [] : ['does not say why it is refused']),
         ...(status >= 500 || isStale ? [message] : []),

@@ -88,11 +88,7 @@ export {loadRecordWarningNotes} from './signer-notes.ts'
 
 export const audit: Module = {
   name: 'audit',
-  api: {
-    area: 'audit',
-    closed: /^\/audits?\/.*\/(programme\/effect|team\/(peers|affirmation)|reporting|responses)/,
-    lists: async () => (await import('./follow-up/finding/board/board.described.ts')).lists,
-  },
+  api: {area: 'audit', operations: async () => (await import('./api.ts')).operations},
   abilities(define) {
     abilities(define)
     engagementAbilities(define)

@@ -75,11 +75,7 @@ export {formatResolutionText} from './resolution/resolution-wording.ts'
 
 export const committee: Module = {
   name: 'committee',
-  api: {
-    area: 'committee',
-    closed: /^\/meetings\/.*\/(notes?|vote|secrecy|declaration)\b/,
-    lists: async () => (await import('./described.ts')).lists,
-  },
+  api: {area: 'committee', operations: async () => (await import('./api.ts')).operations},
   abilities(define) {
     abilities(define)
     assignmentAbilities(define)

@@ -111,11 +111,7 @@ export function requireDueDate(dueOn: Day | null): Day {
 
 export const compliance: Module = {
   name: 'compliance',
-  api: {
-    area: 'compliance',
-    closed: /^\/compliance\/(rule-changes|results\/.*\/exception|rules\/.*\/(confirmation|numbers|end)$)/,
-    lists: async () => (await import('./described.ts')).lists,
-  },
+  api: {area: 'compliance', operations: async () => (await import('./api.ts')).operations},
   pages: {under: ['compliance'], read: async () => (await import('./routes.ts')).routes},
   abilities,
   // Officials without a role get no menu entry, because their own results appear in their personnel file.

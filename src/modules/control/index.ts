@@ -17,7 +17,6 @@ import {assessmentDeadlines, planTasks, reportTasks} from './tasks.ts'
 
 export const control: Module = {
   name: 'control',
-  api: {area: 'duties', closed: /^\/duties\/control\/.*\/from-paper/},
   abilities,
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   nav: [

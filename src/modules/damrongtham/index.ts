@@ -57,11 +57,7 @@ import {findMatterByReceiptHash} from './tell/tell.store.ts'
 
 export const damrongtham: Module = {
   name: 'damrongtham',
-  api: {
-    area: 'damrongtham',
-    closed: /^\/damrongtham\/.*\/(reveal|revealed|disclosed|code|contact|copy|handover|concern|alike)\b/,
-    lists: async () => (await import('./described.ts')).lists,
-  },
+  api: {area: 'damrongtham', operations: async () => (await import('./api.ts')).operations},
   nav: [
     {
       label: 'desk.title',

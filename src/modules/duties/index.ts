@@ -29,7 +29,7 @@ export {openDutyYear} from './year/year.actions.ts'
 
 export const duties: Module = {
   name: 'duties',
-  api: {area: 'duties', closed: /^\/duties\/years\/.*\/pmqa\/(from-paper|correction)/},
+  api: {area: 'duties', operations: async () => (await import('./api.ts')).operations},
   nav: [
     {
       label: 'duty.many',

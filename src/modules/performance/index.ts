@@ -71,11 +71,7 @@ export {gradeColumn, listScoreScaleWarnings, scoreColumn} from './score-column.t
 
 export const performance: Module = {
   name: 'performance',
-  api: {
-    area: 'performance',
-    closed:
-      /^\/(agreements|appraisals?)\/.*\/(from-paper|paper-scores|signature\/correction|verification)|^\/appraisals\/.*\/(withdrawal|correction)|^\/indicators\/.*\/assessment/,
-  },
+  api: {area: 'performance', operations: async () => (await import('./api.ts')).operations},
   abilities(define) {
     abilities(define)
     appraisalAbilities(define)

@@ -228,12 +228,7 @@ export const appointmentSubject = appointmentRuleSubject.subject
 
 export const personnel: Module = {
   name: 'personnel',
-  api: {
-    area: 'personnel',
-    closed:
-      /^\/personnel\/(imports|lists|leave(?!\/count$)|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|photo|merger\/|voiding|annexes|certifications))/,
-    lists: async () => (await import('./described.ts')).lists,
-  },
+  api: {area: 'personnel', operations: async () => (await import('./api.ts')).operations},
   abilities(define) {
     abilities(define)
     importAbilities(define)

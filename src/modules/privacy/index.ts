@@ -22,7 +22,6 @@ export {trafficLogMiddleware} from './traffic/recorder.ts'
 
 export const privacy: Module = {
   name: 'privacy',
-  api: {area: 'duties', closed: /^\/duties\/privacy/},
   nav: [
     {
       label: 'privacy.title',

@@ -20,7 +20,6 @@ import {salaryTasks} from './tasks.ts'
 
 export const salary: Module = {
   name: 'salary',
-  api: {area: 'personnel', closed: /^\/personnel\/salary-rounds/},
   abilities,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
   paperActs: {'own-increase-answered': async () => ({label: 'salaryLine.ownAnswers', subject: 'SalaryLine'})},

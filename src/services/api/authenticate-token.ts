@@ -1,18 +1,27 @@
 // Authenticates a request as the owner of its token, within the token's scope.
-import {awaitWriteOrContinueInBackground, type Deps, formatActorNameForAuditTrail, systemActor, transact} from '#core'
-import {forbidden, notFound, Refusal} from '#lib'
+import {
+  awaitWriteOrContinueInBackground,
+  type Deps,
+  formatActorNameForAuditTrail,
+  listEnabledModules,
+  systemActor,
+  transact,
+} from '#core'
+import {forbidden, Refusal} from '#lib'
 import {buildAccountActor, lacksRequiredFactor, wasSessionUsedRecently} from '#services/accounts'
-import {type Ctx, findRoutePattern, getRequestedLanguage} from '#web'
+import {type Ctx, getRequestedLanguage} from '#web'
+import {findOperation, openApiPath} from './find-operation.ts'
+import type {Operation} from './operation.ts'
 import {revokeTokensMissingRequiredMfa} from './token.actions.ts'
 import {findUsableToken, updateTokenLastUsedAt} from './token.store.ts'
 import {parseTokenAreas, type TokenTable} from './token.ts'
-import {findRequiredTokenArea, isRouteOpenToTokens, openApiPath} from './token-access.ts'
 
 /**
  * Authenticates an API token and sets the request's caller to the token's owner.
+ * @returns the operation that the request calls, or null if it reads the description
  * @throws Refusal unauthenticated, with one message for all unusable tokens; forbidden outside the token's scope
  */
-export async function authenticateToken(ctx: Ctx, deps: Deps, secret: string): Promise<void> {
+export async function authenticateToken(ctx: Ctx, deps: Deps, secret: string): Promise<Operation | null> {
   const now = deps.clock.now()
   const today = deps.clock.today()
   const token = await findUsableToken(deps.db, secret, today)
@@ -33,8 +42,7 @@ export async function authenticateToken(ctx: Ctx, deps: Deps, secret: string): P
     )
   const named = formatActorNameForAuditTrail({name: ownerName, token})
   ctx.state.account = {id: accountId, name: named, lang, officialId, sessionId: ''}
-  const why = await findDenialReason(deps, token, ctx.method, ctx.path)
-  if (why) throw why === 'missing' ? notFound() : forbidden(`token.refused.${why}`)
+  const called = await requireOperationInScope(ctx, deps, token)
   // A token's ability is never cached, because the restrictions on tokens can change without any change of roles.
   const {db} = deps
   const actor = {
@@ -42,19 +50,19 @@ export async function authenticateToken(ctx: Ctx, deps: Deps, secret: string): P
     token: {id, name},
   }
   ctx.state.caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor, db)}
-  ctx.state.reaches = async (path) => (await findDenialReason(deps, token, 'GET', path)) === null
+  if (!called) return null
+  if (!listEnabledModules(deps, ctx.state.caller).includes(called.module)) throw forbidden('refusal.moduleOff')
+  return called.operation
 }
 
-async function findDenialReason(deps: Deps, token: TokenTable, method: string, path: string) {
-  const reads = method === 'GET' || method === 'HEAD'
-  if (reads && path === openApiPath) return null
-  const area = findRequiredTokenArea(deps.modules, method, path)
-  if (area === null) return 'closed'
-  if (!parseTokenAreas(token).includes(area)) return 'area'
-  if (!reads && token.access !== 'write') return 'readOnly'
-  // The allowlist is checked against the matched route, not the path, so that a new route `/officials/secrets` cannot
-  // pass as `/officials/:id`.
-  const route = await findRoutePattern(deps, method, path)
-  if (route === null) return 'missing'
-  return isRouteOpenToTokens(reads ? 'GET' : method, route) ? null : 'closed'
+/** Finds the operation that the request calls. Returns null for the description, which every token may read. */
+async function requireOperationInScope(ctx: Ctx, deps: Deps, token: TokenTable) {
+  const method = ctx.method === 'HEAD' ? 'GET' : ctx.method
+  if (method === 'GET' && ctx.path === openApiPath) return null
+  const called = await findOperation(deps, method, ctx.path)
+  if (!called) throw forbidden('token.refused.closed')
+  Object.assign(ctx, {params: called.params, routerPath: called.operation.path})
+  if (!parseTokenAreas(token).includes(called.area)) throw forbidden('token.refused.area')
+  if (method === 'POST' && token.access !== 'write') throw forbidden('token.refused.readOnly')
+  return called
 }

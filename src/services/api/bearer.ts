@@ -2,7 +2,10 @@ import type {Deps} from '#core'
 import {sessionCookie} from '#services/accounts'
 import type {Ctx, Middleware} from '#web'
 import {authenticateToken} from './authenticate-token.ts'
+import type {Operation} from './operation.ts'
 import {tokenPrefix} from './token.ts'
+
+const calledOperations = new WeakMap<Ctx['state'], Operation>()
 
 /**
  * Creates the middleware that authenticates bearer tokens. A request with a token is answered in JSON, and no cookie is
@@ -18,6 +21,15 @@ export const bearerTokenMiddleware = (deps: Deps): Middleware =>
     ctx.req.headers.cookie = undefined
     ctx.req.headers.accept = 'application/json'
     return authenticateToken(ctx as Ctx, deps, secret)
-      .then(next)
+      .then((operation) => {
+        if (operation) calledOperations.set(ctx.state, operation)
+        return next()
+      })
       .finally(() => ctx.remove('Set-Cookie'))
+  }
+
+/** Creates the middleware that answers a token's request with its operation, so that no token gets a page. */
+export const operationsMiddleware = (deps: Deps): Middleware =>
+  function serveOperation(ctx, next) {
+    return calledOperations.get(ctx.state)?.serve(ctx as Ctx, deps) ?? next()
   }

@@ -1,228 +1,142 @@
-// The OpenAPI document is built from the routers, so a new route appears in it automatically.
+// Builds the OpenAPI description from the schemas of the operations.
 import {z} from 'zod'
 import {type Deps, langs} from '#core'
-import {type RefusalKind, refusalHttpStatus} from '#lib'
-import {
-  buildPublicRouter,
-  type FormRoute,
-  findFormByAction,
-  listPortals,
-  loadModuleRoutes,
-  loadPortalRoutes,
-  type Router,
-} from '#web'
-import type {ApiListDescription} from './module-api.ts'
-import {buildOperationId, findFormTitle, summariseChange, summariseReading} from './operation-names.ts'
-import * as shapes from './shapes.ts'
-import {findRequiredTokenArea, isRouteOpenToTokens, openApiPath} from './token-access.ts'
+import {idPattern, type RefusalKind, refusalHttpStatus} from '#lib'
+import {loadOperations, type ModuleOperation} from './find-operation.ts'
+import {isOptional, type Shape} from './read-request.ts'
+import {refusal} from './shapes.ts'
 
-const apiIntroduction = `Every page answers with its view model for \`Accept: application/json\`, and always to a token.
-A change is a POST of the fields of its form, and is answered with the page it leads to. A choice may be sent as its
-value or as the label of the English page. The answer names unknown fields in \`ignoredFields\`, and
-\`Prefer: handling=strict\` refuses them. \`${openApiPath}?for=tokens\` describes only what a token can call.
-
-**Described:** every address with its path parameters, who is let in, and the refusals; the fields that a POST takes,
-from the declaration of its form; what all pages have in common. Operations tagged \`lists\` also have their query
-parameters, paging, and the type and meaning of each field of the answer and of its items.
-
-**Not described:** the other fields of a page's JSON; the query parameters of other addresses; which fields of a form are
-required and which choices are offered, since that can depend on the record: \`x-form\` names the page that gives these, for
-this reader, as a \`Form\`. The same holds for all fields of a POST with the body \`form\`, such as the steps of a docket.
-Nor is it said which of the refusals an address can give, or which roles may use it.`
+const introduction = `These are all operations that a token can call. An omitted field keeps its value, and null clears
+it. An unknown field, parameter or value is refused with 422. A choice may be sent as its value or as the label of the
+English page. A request that raises questions gets 409 with \`error.questions\`, and is sent again with \`answers\`.
+Later versions may add operations, fields and choices.`
 
 const refusals: Record<RefusalKind, string> = {
   'bad-request': 'The request cannot be read.',
-  unauthenticated: 'No session, or a token that is unknown, expired or revoked.',
-  forbidden: 'Not allowed to the account, outside the scope of the token, or sent with a cookie from another site.',
+  unauthenticated: 'The token is unknown, expired or revoked.',
+  forbidden: 'Not allowed to the account, or outside the scope of the token.',
   'not-found': 'There is no such thing, or the reader may not know of it.',
-  conflict: 'The record has changed, or its state does not allow this.',
+  conflict: 'Questions need answers, the record has changed, or its state does not allow this.',
   'too-large': 'Over a limit of size.',
-  invalid: 'Fields are wrong; all of them are named.',
+  invalid: 'Fields or parameters are wrong; all of them are named.',
   'too-many': 'Too many attempts.',
   busy: 'The database is busy or away. Try again after `Retry-After` seconds.',
 }
 
-const postOnlyRefusals = ['conflict', 'too-large', 'invalid', 'too-many']
+const postOnlyRefusals = ['too-large', 'too-many']
 
-const ref = (kind: string, name: string) => ({$ref: `#/components/${kind}/${name}`})
-const json = (schema: object) => ({'application/json': {schema}})
-const buildRequestBody = (schema: object) => ({
-  description: 'The same fields may be sent as a form, and with files as `multipart/form-data`.',
-  content: json(schema),
-})
-const toPathTemplate = (path: string) => path.replace(/:(\w+)/g, '{$1}')
+type JsonSchema = Record<string, unknown>
 
-/** As `input`, an object neither allows nor forbids further fields, so a generated client knows only the named ones. */
-function toJsonSchema(shape: z.ZodType, io: 'input' | 'output' = 'output') {
-  const {$schema: _, ...schema} = z.toJSONSchema(shape, {io})
-  return schema
-}
-
-type Route = {method: string; path: string; names: string[]; form: FormRoute | undefined; isPublic: boolean}
-
-const listRouterRoutes = (router: Router, isPublic: boolean): Route[] =>
-  router.stack.flatMap(({methods, path, paramNames}) =>
-    methods
-      .filter((method) => method !== 'HEAD')
-      .map((method) => ({
-        ...{method, isPublic, path: String(path)},
-        names: paramNames.map(({name}) => String(name)),
-        form: method === 'POST' ? findFormByAction(router, String(path)) : undefined,
-      })),
-  )
-
-export async function allRoutes(deps: Deps): Promise<Route[]> {
-  const open = [
-    buildPublicRouter(deps),
-    ...(await Promise.all(listPortals(deps).map((portal) => loadPortalRoutes(portal, deps)))),
-  ]
-  return [
-    ...open.flatMap((router) => listRouterRoutes(router, true)),
-    ...listRouterRoutes(await loadModuleRoutes(deps), false),
-  ]
-}
-
-const findTokenArea = ({modules}: Deps, {method, path}: Route) =>
-  isRouteOpenToTokens(method, path) ? findRequiredTokenArea(modules, method, path) : null
-
-const tagOf = ({path}: Route) => path.split('/')[1] || 'home'
-
-/** What an operation's description needs to know about the other routes. */
-type Surroundings = {isForTokens: boolean; readablePaths: Set<string>; formsByPage: Map<string, FormRoute>}
-
-/** Describes all routes, or only those that a token can call. */
-export async function buildOpenApiDocument(deps: Deps, {isForTokens = false} = {}) {
-  const routes = (await allRoutes(deps)).filter((route) => !isForTokens || findTokenArea(deps, route) !== null)
-  const surroundings = {
-    isForTokens,
-    readablePaths: new Set(routes.flatMap(({method, path}) => (method === 'GET' ? path : []))),
-    // A record's own page is not a form's page, although it shows the forms that are sent to other paths.
-    formsByPage: new Map(
-      routes.flatMap(({form, path}) =>
-        form?.path && (form.path === path || !/:\w+$/.test(form.path)) ? [[form.path, form]] : [],
-      ),
-    ),
-  }
-  const lists: Record<string, ApiListDescription> = {}
-  for (const {api: programs} of deps.modules) Object.assign(lists, await programs?.lists?.())
-  const paths: Record<string, Record<string, object>> = {}
-  for (const route of routes.toSorted((one, other) => one.path.localeCompare(other.path, 'en'))) {
-    const list = route.method === 'GET' ? lists[route.path] : undefined
-    const template = toPathTemplate(route.path)
-    const operation = describeOperation(deps, route, list, surroundings)
-    paths[template] = {...paths[template], [route.method.toLowerCase()]: operation}
-  }
-  const info = {title: 'Mukda', version: '1', description: apiIntroduction}
-  return {
-    openapi: '3.1.0',
-    info,
-    servers: [{url: deps.config.publicUrl ?? '/'}],
-    tags: [...new Set([...routes.map(tagOf), 'lists'])].sort().map((name) => ({name})),
-    paths,
-    components: components(),
-  }
-}
-
-function summarise({method, path, form}: Route, {formsByPage}: Surroundings): string {
-  const shown = method === 'POST' ? form : formsByPage.get(path)
-  if (!shown) return summariseReading(path)
-  const change = summariseChange(shown.path ?? path, findFormTitle(shown.wording))
-  return method === 'POST' ? change : `Read the form: ${change}`
-}
-
-function describeOperation(deps: Deps, route: Route, list: ApiListDescription | undefined, around: Surroundings) {
-  const {method, path, names, form, isPublic} = route
-  const shownAt = around.readablePaths.has(String(form?.path)) && form?.path
-  const fields = form?.takes?.()
-  const changes = method === 'POST'
-  const area = findTokenArea(deps, route)
-  const byToken = area === null ? [] : [{token: [area, changes ? 'write' : 'read']}]
-  const refused = Object.entries(refusalHttpStatus).filter(([kind]) => changes || !postOnlyRefusals.includes(kind))
-  return {
-    operationId: buildOperationId(method, path),
-    summary: list?.summary ?? summarise(route, around),
-    tags: [tagOf(route), ...(list ? ['lists'] : [])],
-    ...(shownAt && {description: `Its fields: GET ${toPathTemplate(shownAt)}`, 'x-form': toPathTemplate(shownAt)}),
-    security: isPublic ? [] : [...(around.isForTokens ? [] : [{session: []}]), ...byToken],
-    parameters: [
-      ...names.map((name) => ({name, in: 'path', required: true, schema: {type: 'string'}})),
-      ...(list ? describeQueryParameters(list) : []),
-      ref('parameters', 'lang'),
-      ...(changes && !isPublic ? [ref('parameters', 'prefer')] : []),
-    ],
-    ...(changes && {
-      requestBody: fields ? buildRequestBody({allOf: [ref('schemas', 'Sent'), fields]}) : ref('requestBodies', 'form'),
-    }),
-    responses: {
-      ...describeResponses(route, list, around),
-      ...Object.fromEntries(refused.map(([kind, status]) => [status, ref('responses', kind)])),
-    },
-  }
-}
+const capitalise = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)
 
 /**
- * The description for tokens names each status, because some generators of clients cannot read a range such as `2XX`.
- * The complete description was released with ranges, and keeps them.
+ * Builds an ID such as `postPersonnelOfficialsByIdCorrection`. Generated clients name their functions after it, so it
+ * depends only on the method and the path.
  */
-function describeResponses({method, path}: Route, list: ApiListDescription | undefined, {isForTokens}: Surroundings) {
-  if (list)
-    return {
-      200: {description: 'One page of the list.', content: json(toJsonSchema(shapes.buildListResponseSchema(list)))},
-    }
-  if (path === openApiPath) return {200: {description: 'This document.', content: json({type: 'object'})}}
-  const done = ref('responses', 'done')
-  if (method === 'POST') return isForTokens ? {200: done, 201: done} : {'2XX': done}
-  const elsewhere = ref('responses', 'elsewhere')
-  return {200: ref('responses', 'page'), ...(isForTokens ? {302: elsewhere, 303: elsewhere} : {'3XX': elsewhere})}
-}
+const buildOperationId = (method: string, path: string): string =>
+  method.toLowerCase() +
+  path
+    .replaceAll(':', 'by-')
+    .split(/[^a-z\d]+/i)
+    .map(capitalise)
+    .join('')
 
-function describeQueryParameters({query, place = 'after'}: ApiListDescription) {
-  const all = {...query, [place]: shapes.text.describe('Where the page begins. Do not make it: follow `next`.')}
-  return Object.entries(all).map(([name, shape]) => {
-    const {description, ...schema} = toJsonSchema(shape)
-    return {name, in: 'query', description, schema}
-  })
-}
-
-function components() {
-  const page = toJsonSchema(shapes.page)
-  const refused = Object.entries(refusals).map(([kind, description]) => [
-    kind,
-    {description, content: json(ref('schemas', 'Refusal'))},
-  ])
+/** Creates a converter from Zod to JSON Schema, which collects the schemas that have an `id` in `named`. */
+function createSchemaConverter() {
+  const named: Record<string, JsonSchema> = {}
+  function convert(schema: z.ZodType, io: 'input' | 'output'): JsonSchema {
+    const {$defs, properties} = z.toJSONSchema(z.object({schema}), {
+      io,
+      unrepresentable: 'any',
+      override({jsonSchema}) {
+        // Zod gives every integer the limits of a safe integer, which say nothing.
+        if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum
+        if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum
+      },
+    })
+    for (const [name, {id: _, ...definition}] of Object.entries($defs ?? {})) named[name] = definition
+    return properties?.schema as JsonSchema
+  }
   return {
-    securitySchemes: {
-      token: {type: 'http', scheme: 'bearer', description: 'Made on /account/tokens, with the area and access named.'},
-      session: {type: 'apiKey', in: 'cookie', name: 'mukda_session', description: 'A POST needs our own `Origin`.'},
-    },
-    parameters: {
-      lang: {name: 'lang', in: 'query', description: 'The language of words.', schema: {enum: langs}},
-      prefer: {
-        name: 'Prefer',
-        in: 'header',
-        description: '`handling=strict` refuses a field that the form does not have (RFC 7240).',
-        schema: {type: 'string'},
-      },
-    },
-    schemas: {
-      Page: {...page, properties: {...page.properties, form: {anyOf: [ref('schemas', 'Form'), {type: 'null'}]}}},
-      Form: toJsonSchema(shapes.apiFormSchema),
-      Sent: toJsonSchema(shapes.submittedFormSchema, 'input'),
-      Saved: toJsonSchema(shapes.savedFormSchema),
-      Refusal: toJsonSchema(shapes.refusal),
-    },
-    requestBodies: {
-      form: buildRequestBody({allOf: [ref('schemas', 'Sent'), {type: 'object', additionalProperties: {}}]}),
-    },
+    named,
+    /** A request's schemas convert text, so their output is the JSON value to send. */
+    request: (schema: z.ZodType) => convert(schema, 'output'),
+    /** As `input`, an object allows further fields, which later versions may add. */
+    answer: (schema: z.ZodType) => convert(schema, 'input'),
+  }
+}
+
+type Converter = ReturnType<typeof createSchemaConverter>
+
+function describeBody(body: Shape, convert: Converter) {
+  const fields = Object.entries(body)
+  const files = fields.filter(([, field]) => JSON.stringify(convert.request(field)).includes('"binary"'))
+  const describe = (some: typeof fields) => ({schema: convert.request(z.strictObject(Object.fromEntries(some)))})
+  const content = {
+    ...(files.every(([, field]) => isOptional(field)) && {
+      'application/json': describe(fields.filter((each) => !files.includes(each))),
+    }),
+    ...(files.length > 0 && {'multipart/form-data': describe(fields)}),
+  }
+  return {required: true, content}
+}
+
+function describeOperation({area, operation}: ModuleOperation, convert: Converter) {
+  const {method, path, summary, params, query = {}, body, answer, status = 200} = operation
+  const inPath = [...path.matchAll(/:(\w+)/g)].map(([, name = '']) => ({
+    ...{name, in: 'path', required: true},
+    schema: {type: 'string', pattern: (params?.[name] ?? idPattern).source},
+  }))
+  const inQuery = Object.entries(query).map(([name, field]) => {
+    const {description, ...schema} = convert.request(field)
+    return {name, in: 'query', required: !isOptional(field), description, schema, explode: false}
+  })
+  const refused = Object.entries(refusalHttpStatus).filter(([kind]) => body || !postOnlyRefusals.includes(kind))
+  const content = typeof answer === 'string' ? {[answer]: {}} : {'application/json': {schema: convert.answer(answer)}}
+  return {
+    operationId: buildOperationId(method, path),
+    summary,
+    tags: [area],
+    security: [{token: [area, method === 'POST' ? 'write' : 'read']}],
+    parameters: [...inPath, ...inQuery, {$ref: '#/components/parameters/lang'}],
+    ...(body && {requestBody: describeBody(body, convert)}),
     responses: {
-      page: {description: 'A page, or a file.', content: {...json(ref('schemas', 'Page')), '*/*': {}}},
-      done: {
-        description: 'The page it leads to, with 201 for a new record; only `{location}` where that page is closed.',
-        headers: {Location: {description: 'The address of that page.', schema: {type: 'string'}}},
-        content: {...json(ref('schemas', 'Saved')), '*/*': {}},
-      },
-      elsewhere: {description: 'What was asked for is at `Location`.'},
-      ...Object.fromEntries(refused),
+      [status]: {description: summary, content},
+      ...Object.fromEntries(refused.map(([kind, status]) => [status, {$ref: `#/components/responses/${kind}`}])),
     },
   }
+}
+
+/** Returns the description as JSON text. */
+export async function buildOpenApiDocument({modules, config}: Deps): Promise<string> {
+  const operations = await loadOperations(modules)
+  const convert = createSchemaConverter()
+  const paths: Record<string, Record<string, object>> = {}
+  for (const each of operations) {
+    const template = each.operation.path.replace(/:(\w+)/g, '{$1}')
+    paths[template] = {...paths[template], [each.operation.method.toLowerCase()]: describeOperation(each, convert)}
+  }
+  const content = {'application/json': {schema: convert.answer(refusal)}}
+  const document = {
+    openapi: '3.1.0',
+    info: {title: 'Mukda', version: '2', description: introduction},
+    servers: [{url: config.publicUrl ?? '/'}],
+    tags: [...new Set(operations.map(({area}) => area))].map((name) => ({name})),
+    paths,
+    components: {
+      securitySchemes: {
+        token: {
+          type: 'http',
+          scheme: 'bearer',
+          description: 'Made on /account/tokens, with the area and access named.',
+        },
+      },
+      parameters: {lang: {name: 'lang', in: 'query', description: 'The language of words.', schema: {enum: langs}}},
+      schemas: convert.named,
+      responses: Object.fromEntries(
+        Object.entries(refusals).map(([kind, description]) => [kind, {description, content}]),
+      ),
+    },
+  }
+  return JSON.stringify(document).replaceAll('"#/$defs/', '"#/components/schemas/')
 }

@@ -1,33 +1,24 @@
-// The API for other programs: bearer tokens and the OpenAPI description.
+// The API for other programs: bearer tokens, the kinds of operation, and the OpenAPI description.
 
 import type {Module} from '#core'
 import {once} from '#lib'
 import {allUsersAudience, buildSummaryTask, type TaskLoader} from '#services/tasks'
+import {openApiPath} from './find-operation.ts'
 import {revokeTokensMissingRequiredMfa, revokeTokensOnAccessChange} from './token.actions.ts'
 import {listUnacknowledgedTokens} from './token.store.ts'
 import {apiTokens, tokensPath} from './token.ts'
-import {openApiPath} from './token-access.ts'
 
-export {bearerTokenMiddleware} from './bearer.ts'
-export type {ApiListDescription} from './module-api.ts'
-export {
-  anyObjectSchema,
-  apiDateSchema,
-  badge,
-  buildOptionalPathSchema,
-  href,
-  id,
-  nullableText,
-  opaqueObjects,
-  pickListFields,
-  sortAndCountQueryParams,
-  text,
-  year,
-} from './shapes.ts'
+export {bearerTokenMiddleware, operationsMiddleware} from './bearer.ts'
+export {listChangedRecords} from './changes.store.ts'
+export {listTokenAreas} from './find-operation.ts'
+export {formOperation, formReadOperation} from './form-operation.ts'
+export * as input from './input.ts'
+export {apiPageSize, cursorParameter, listOperation} from './list-operation.ts'
+export {type ApiRequest, fileOperation, type Operation, readOperation} from './operation.ts'
+export * as output from './shapes.ts'
 export {createApiToken} from './token.actions.ts'
 export {tokenFields} from './token.fields.ts'
 export {allTokensPath, defaultTokenExpiryDate} from './token.ts'
-export {listTokenAreas} from './token-access.ts'
 
 const tokenTasks: TaskLoader = async ({db}, {actor}) =>
   buildSummaryTask('token.unknown.check', (await listUnacknowledgedTokens(db, actor.accountId)).length, tokensPath)
@@ -35,14 +26,9 @@ const tokenTasks: TaskLoader = async ({db}, {actor}) =>
 export const api: Module = {
   name: 'api',
   publicRoutes(router, deps) {
-    const describe = (isForTokens: boolean) =>
-      once(async () =>
-        JSON.stringify(await (await import('./description.ts')).buildOpenApiDocument(deps, {isForTokens})),
-      )
-    const whole = describe(false)
-    const forTokens = describe(true)
+    const describe = once(async () => (await import('./description.ts')).buildOpenApiDocument(deps))
     router.get(openApiPath, async (ctx) => {
-      ctx.body = await (ctx.query.for === 'tokens' ? forTokens() : whole())
+      ctx.body = await describe()
       ctx.type = 'json'
     })
   },

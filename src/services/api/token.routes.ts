@@ -10,6 +10,7 @@ import {
 import type {Day} from '#thai'
 import {type Ctx, confirmButton, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
 import {curlExample, powerQueryExample} from './examples.ts'
+import {listTokenAreas, openApiPath} from './find-operation.ts'
 import {acknowledgeApiToken, createApiToken, revokeToken} from './token.actions.ts'
 import {tokenFields} from './token.fields.ts'
 import {listVisibleTokens} from './token.store.ts'
@@ -21,7 +22,6 @@ import {
   tokenState,
   tokensPath,
 } from './token.ts'
-import {listTokenAreas, openApiPath} from './token-access.ts'
 
 const formPath = `${tokensPath}/new`
 

@@ -11,10 +11,8 @@ import {
   sendWorkbook,
   show,
   translatorFor,
-  wantsJson,
 } from '#web'
 import {isSortOrGroupingParameter} from './arrangement.ts'
-import {type FilterChoices, replaceFilterLabels} from './english-filters.ts'
 import {describePrintedRows} from './printed-rows.ts'
 import {hasRefusedFilters} from './refused-filters.ts'
 import {
@@ -57,18 +55,10 @@ export function listRoutes(
   deps: Deps,
   {path, view = 'list', page, filters, sheet}: ListDefinition,
 ): void {
-  /** A list without a page of filters may have their form in its own view model. */
-  async function loadFilters(ctx: Ctx): Promise<FilterChoices> {
-    if (filters) return (await filters(ctx)).filters
-    const shown = await page(ctx)
-    const model: Page & {filters?: {fields?: FilterChoices} | null} = 'title' in shown ? shown : shown.model
-    return Array.isArray(model.filters?.fields) ? model.filters.fields : []
-  }
   router.get(path, async (ctx) => {
-    await replaceFilterLabels(ctx, loadFilters)
     const shown = await page(ctx)
     const answer: ListResponse = 'title' in shown ? {model: shown} : shown
-    const printedRows = !wantsJson(ctx) && describePrintedRows(answer.model, parseQueryParams(ctx), translatorFor(ctx))
+    const printedRows = describePrintedRows(answer.model, parseQueryParams(ctx), translatorFor(ctx))
     const model = printedRows ? {...answer.model, printedRows} : answer.model
     if (!hasRefusedFilters(ctx)) return show(ctx, deps, answer.view ?? view, model, answer.status)
     // An export's link holds only the filters that could be read, so it would select more rows than were asked for.
@@ -85,7 +75,6 @@ export function listRoutes(
     })
   if (sheet)
     router.get(`${path}/export.xlsx`, async (ctx) => {
-      await replaceFilterLabels(ctx, loadFilters)
       await sendSpreadsheetExport(ctx, deps, await sheet(ctx))
     })
 }

@@ -7,7 +7,6 @@ import {buildRefusalNotice} from '#services/accounts'
 import {type CleanedUpload, filterUploadsByField, stripUploadMetadata, validateUploads} from '#services/files'
 import {readSetting} from '#services/settings'
 import {
-  alsoReads,
   type Ctx,
   type Fields,
   type FormDeclaration,
@@ -89,7 +88,6 @@ export function portalRoutes<S extends PortalSender, F extends Fields>(
   formGroup(router, deps, {messages: handlers.area})<unknown, F, {code: string}>('letter', {
     ...letter,
     path,
-    reads: alsoReads('ticket'),
     async model(_, {form, state}, ctx) {
       const t = translatorFor(ctx)
       return {

@@ -1,12 +1,12 @@
-// Derives a form's widgets, initial values, parsed input and JSON schema from its declared fields.
+// Derives a form's widgets, initial values and parsed input from its declared fields.
 import type {z} from 'zod'
-import {type Translate, translateGlossaryTermsToEnglish, translator} from '#core'
+import type {Translate} from '#core'
 import {invalid, type Problem} from '#lib'
 import {formatBaht, formatDay, isDay, type Lang} from '#thai'
 import {parseWithLengthLimit, zodErrorToFieldErrors} from '#web/fields'
 import type {RequestState} from '../http/context.ts'
 import type {Field, Widget} from './field.ts'
-import type {FieldDefinition, FormValues, Option} from './form.ts'
+import type {FieldDefinition, FormValues} from './form.ts'
 
 export type Fields = Record<string, Field>
 
@@ -192,45 +192,4 @@ export function listEnteredTexts(fields: Fields, body: RequestState['body']): st
   return Object.entries(body).flatMap(([name, text]) =>
     text && typedKinds.has(fieldOf(name)?.widget?.kind) ? text : [],
   )
-}
-
-const jsonTypes: Partial<Record<Widget['kind'], object>> = {
-  number: {type: ['string', 'number', 'null']},
-  money: {type: ['string', 'number', 'null']},
-  checkbox: {type: ['string', 'boolean', 'null']},
-  checkboxes: {type: ['string', 'array', 'null'], items: {type: 'string'}},
-  hidden: {},
-  file: {contentMediaType: 'application/octet-stream'},
-}
-
-/** Lists a field's declared choices with the labels of the English page. */
-export const listEnglishOptions = ({options = []}: Partial<Widget>): Option[] =>
-  (typeof options === 'function' ? options(translator('en')) : options).map(({value, label}) => ({
-    value,
-    label: translateGlossaryTermsToEnglish(label),
-  }))
-
-function buildFieldJsonSchema({widget}: Field) {
-  const choices = listEnglishOptions(widget).flatMap(({value, label}) =>
-    value ? `\`${value}\`${label === value ? '' : ` (${label})`}` : [],
-  )
-  return {
-    ...(jsonTypes[widget.kind] ?? {type: ['string', 'null']}),
-    ...(widget.max && {maxLength: widget.max}),
-    ...(choices.length > 0 && {description: choices.join(', ')}),
-  }
-}
-
-/**
- * Builds the JSON schema of a form for API clients. Which fields are required and which choices are offered can depend
- * on the record, so the schema only describes the declared choices, and the form's page gives the rest.
- */
-export function buildFormJsonSchema(fields: Fields): object {
-  const single = Object.entries(fields).filter(([, {rows}]) => !rows)
-  const patterns = rowPatterns(fields).map(([pattern, each]) => [pattern, buildFieldJsonSchema(each)])
-  return {
-    type: 'object',
-    properties: Object.fromEntries(single.map(([name, field]) => [name, buildFieldJsonSchema(field)])),
-    ...(patterns.length > 0 && {patternProperties: Object.fromEntries(patterns)}),
-  }
 }

@@ -1,4 +1,4 @@
-// The types of form field. One declaration defines a field's widget, its validation and its API description.
+// The types of form field. One declaration defines a field's widget and its validation.
 import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Day} from '#thai'

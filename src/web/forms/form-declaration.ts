@@ -95,11 +95,6 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** Replaces the fields whose validation or presence depends on the record. */
   adapt?(record: R, ctx: Ctx): Awaitable<FieldOverrides<NoInfer<F>>>
   /**
-   * Lists the names of the fields that the form reads, given the names of its fields for this record. Declare it if the
-   * form reads the request's body itself, because programs are told that all other fields were ignored.
-   */
-  reads?(declared: string[], record: R, ctx: Ctx): Awaitable<readonly string[]>
-  /**
    * Adjusts how fields are displayed, without changing their validation. For example, it can supply a dropdown's
    * options from the database. Setting a field to null hides it.
    */
@@ -158,7 +153,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   redirect?(result: NoInfer<Result>, record: R, ctx: Ctx): string
   /** The success message or its key, or null for none. The default is the group's message. */
   flash?: string | null | ((result: NoInfer<Result>, record: R) => Message | string | null)
-  /** If set, API clients get the status 201 Created. */
+  /** If set, a request for JSON is answered with the status 201 Created. */
   created?: true
   /**
    * Sends a custom response instead of the redirect, such as a file or content that is shown only once. A repeated POST

@@ -1,11 +1,11 @@
 // Serves a declared form: load and authorise, show, validate, run in a transaction, redirect.
 
 import {z} from 'zod'
-import {type Ability, type Deps, type Reader, type Translate, type Tx, transact, translator} from '#core'
+import {type Ability, type Deps, type Reader, type Translate, type Tx, transact} from '#core'
 import {invalid, newId, type Problem, Refusal} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
-import {redirectAfterChange, show, translatorFor, wantsJson} from '../rendering/page.ts'
+import {type Page, redirectAfterChange, show, translatorFor, wantsJson} from '../rendering/page.ts'
 import {listBackdatedFields, withPastDateHooks} from './act-days.ts'
 import {createFormBaseline, readOriginalFormValueHashes} from './baseline.ts'
 import {
@@ -19,13 +19,10 @@ import {
   listTableRowQuestions,
   requireConfirmed,
 } from './confirmation-questions.ts'
-import {replaceEnglishLabels} from './english-labels.ts'
 import {
-  buildFormJsonSchema,
   buildFormWidgets,
   type Fields,
   findRaisedLengthLimits,
-  flattenFormFields,
   formatFormValues,
   type Input,
   listEnteredTexts,
@@ -37,8 +34,14 @@ import {type FormValues, formModel} from './form.ts'
 import type {FormDeclaration, FormGroupOptions} from './form-declaration.ts'
 import {type FormPageOptions, formPage} from './form-page.ts'
 import {includeFormPart} from './form-part.ts'
-import {type FormResult, type FormState, formRoute, getCallerWithSubmissionId, initialFormState} from './form-route.ts'
-import {listSentFieldNames, prefersStrictHandling, recordIgnoredFields, requireKnownFields} from './ignored-fields.ts'
+import {
+  type FormResult,
+  type FormSender,
+  type FormState,
+  formRoute,
+  getCallerWithSubmissionId,
+  initialFormState,
+} from './form-route.ts'
 import {
   type FormFieldsWithStoredValues,
   getInitialFormValues,
@@ -198,6 +201,12 @@ export const formGroup =
         ctx.status = 303
         return ctx.redirect(elsewhere)
       }
+      const model = await buildPage(record, ctx, state)
+      const view = typeof form.view === 'function' ? await form.view(record) : form.view
+      show(ctx, deps, view ?? 'form', model, state.status)
+    }
+
+    async function buildPage(record: R, ctx: Ctx, state: FormState): Promise<Page> {
       if (state.values === null) await form.requireOpen?.(record, ctx)
       const t = translatorFor(ctx)
       const current = await currentForm(record, ctx, state)
@@ -229,9 +238,7 @@ export const formGroup =
         baseline,
         ...(questions && {summary: {title: questions.text, items: questions.items}}),
       })
-      const model = await (form.model ? form.model(record, {form: bare(), state, page}, ctx) : page())
-      const view = typeof form.view === 'function' ? await form.view(record) : form.view
-      show(ctx, deps, view ?? 'form', model, state.status)
+      return form.model ? form.model(record, {form: bare(), state, page}, ctx) : page()
     }
 
     function flashOf(result: Result, record: R) {
@@ -254,27 +261,10 @@ export const formGroup =
       }
     }
 
-    /** Loads the record, and replaces the English labels that a program has sent by their values. */
-    async function loadForProgram(ctx: Ctx, attemptsLeft = 2): Promise<R> {
+    async function submit(ctx: Ctx, sender?: FormSender): Promise<FormResult | null> {
       const record = await load(ctx)
-      const {body} = ctx.state
-      const loadWidgets = async () => form.widgets?.(record, translator('en'), ctx, {...initialFormState, values: body})
-      const isReplaced = await replaceEnglishLabels(body, await fieldsFor(record, ctx), loadWidgets).catch((error) => {
-        if (!(error instanceof Refusal)) throw error
-      })
-      // One choice, such as the kind of an order, can change what is loaded and add further choices to the form.
-      return isReplaced && attemptsLeft > 0 ? loadForProgram(ctx, attemptsLeft - 1) : record
-    }
-
-    async function submit(ctx: Ctx): Promise<FormResult | null> {
-      const sent = listSentFieldNames(ctx)
-      const record = await (wantsJson(ctx) ? loadForProgram(ctx) : load(ctx))
       await mergeIntoRequest(record, ctx)
       const fields = await fieldsFor(record, ctx)
-      if (wantsJson(ctx) || prefersStrictHandling(ctx)) {
-        const declared = flattenFormFields(fields).map(([name]) => name)
-        recordIgnoredFields(ctx, sent, (await form.reads?.(declared, record, ctx)) ?? declared)
-      }
       const limits = await loadRaisedLimits(record, ctx, fields, ctx.state.body)
       const read = parseFormInput<Input<F>>(fields, ctx.state, limits)
       const isUnchecked = form.uncheckedIf && read.partial[form.uncheckedIf]
@@ -287,7 +277,6 @@ export const formGroup =
         return read.partial as Input<F>
       }
       if (form.previewIf && read.partial[form.previewIf] && problems.length === 0) {
-        requireKnownFields(ctx)
         // The preview redisplays the form with the record's current version number, so a later save would not detect an
         // edit made in the meantime. Warn the user about such an edit now.
         const isStale = version !== ((await form.version?.(record)) ?? 0)
@@ -300,7 +289,8 @@ export const formGroup =
       }
       const submission = {version, param: (name: string) => String(ctx.params[name]), ctx}
       const t = translatorFor(ctx)
-      const isAsked = (form.asksPrograms || acceptsConfirmationQuestions(ctx)) && problems.length === 0
+      const isAsked = (sender || form.asksPrograms || acceptsConfirmationQuestions(ctx)) && problems.length === 0
+      const confirm = sender?.confirm ?? ((questions: string[]) => requireConfirmed(ctx, questions))
       const today = deps.clock.today()
       const past = listBackdatedFields(fields, read.partial, today)
       const stored = isAsked || past.length > 0 ? await storedValues(record, ctx) : null
@@ -311,11 +301,10 @@ export const formGroup =
       const questions = [...far, ...uncertain, ...own.map(({key, values}) => t(key, values))]
       const follows = async (db: Reader) => (isAsked && (await form.follows?.(db, record, t))) || []
       let result!: Result
-      const locate = () => form.redirect?.(result, record, ctx) ?? backOf(record, t)
+      const locate = () => sender?.locate?.(result) ?? form.redirect?.(result, record, ctx) ?? backOf(record, t)
       if ('handle' in form) {
-        requireConfirmed(ctx, questions)
         const valid = input()
-        requireKnownFields(ctx)
+        confirm(questions)
         result = await form.handle(record, valid, submission)
       }
       // Validation errors are thrown by `input()` inside the transaction, after the check for duplicate submissions. A
@@ -330,19 +319,13 @@ export const formGroup =
               result = await withPastDateHooks(asking, deps, newlyPast, (tx) =>
                 form.run(tx, record, input(), submission),
               )
-              // Some actions validate the input themselves, so unknown fields are refused after their errors are known.
-              requireKnownFields(ctx)
               // The change has been applied but not committed, so derived values such as deadlines can be compared
               // before and after. If the user has not yet confirmed the differences, this call throws and the
               // transaction is rolled back.
-              requireConfirmed(ctx, [
-                ...questions,
-                ...raised,
-                ...describeConsequenceChanges(before, await follows(tx.db), t),
-              ])
+              confirm([...questions, ...raised, ...describeConsequenceChanges(before, await follows(tx.db), t)])
               return locate()
             })
-      if (form.respond) {
+      if (form.respond && !sender) {
         await form.respond(result, record, ctx)
         return null
       }
@@ -350,17 +333,20 @@ export const formGroup =
       return {location, ...(flash && {flash}), ...(form.created && {created: true})}
     }
 
-    const takes = () => buildFormJsonSchema(form.fields ?? {})
     const typed = (body: Ctx['state']['body']) => listEnteredTexts(form.fields ?? {}, body)
     const version = async (ctx: Ctx) => form.version?.(await load(ctx))
     formRoute(router, {
       action: postTo,
-      takes,
-      wording: key,
+      fields: form.fields ?? {},
+      open: async (ctx) => currentForm(await load(ctx), ctx, {...initialFormState, values: ctx.state.body}),
       version,
       typed,
       submit,
-      ...(form.path && {path: form.path, show: showForm}),
+      ...(form.path && {
+        path: form.path,
+        show: showForm,
+        buildPage: async (ctx) => buildPage(await load(ctx), ctx, initialFormState),
+      }),
     })
   }
 

@@ -6,9 +6,9 @@ import {idPattern, type Message, type Problem, Refusal, type RefusalKind, refusa
 import {validateFileKinds} from '#lib/file-kinds'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
-import {redirectAfterChange, wantsJson} from '../rendering/page.ts'
-import {includeUnknownFields, nameIgnoredFieldsInAnswer} from './ignored-fields.ts'
-import type {FormMergeResult} from './merge.ts'
+import {type Page, redirectAfterChange, wantsJson} from '../rendering/page.ts'
+import type {Fields, ResolvedFields} from './field-set.ts'
+import type {FormFieldsWithStoredValues, FormMergeResult} from './merge.ts'
 
 /**
  * The state with which a form is rendered: empty at first, and after a rejection the submitted values and the errors.
@@ -32,15 +32,28 @@ export type FormState = {
 /** The result of a saved form: the redirect location, the success message, and whether a record was created. */
 export type FormResult = {location: string; flash?: Message; created?: true}
 
+export type OpenedForm = FormFieldsWithStoredValues & {fields: ResolvedFields; version: number | undefined}
+
+/** Takes the place of the form's page when an API operation submits the form. */
+export type FormSender = {
+  /**
+   * Receives the form's questions just before the change is saved.
+   * @throws Refusal to save nothing
+   */
+  confirm(questions: string[]): void
+  /** Returns the path of the saved record, given the result of the form's action. */
+  locate?: ((result: unknown) => string) | undefined
+}
+
 export type FormRoute = {
   /** The path of the form's page. A button without its own page has neither `path` nor `show`. */
   path?: string
   /** The path that the form is submitted to, if it differs from `path`. */
   action?: string
-  /** Returns the JSON schema of the form's fields, for the API description. */
-  takes?(): object
-  /** The prefix of the form's messages, from which the API description takes the form's title. */
-  wording?: string
+  /** Every field that the form can have. */
+  fields?: Fields
+  /** Loads the form's fields, stored values and version for the requested record. */
+  open?(ctx: Ctx): Promise<OpenedForm>
   /**
    * Returns the record version that every page containing this form must submit. A test checks the pages against it.
    */
@@ -48,8 +61,10 @@ export type FormRoute = {
   /** Returns the text that the user entered, for the error page when the form cannot be shown again. */
   typed?(body: Ctx['state']['body']): string[]
   show?(ctx: Ctx, formState: FormState): Promise<void>
+  /** Builds the view model of the form's page as it is first opened. */
+  buildPage?(ctx: Ctx): Promise<Page>
   /** Handles the POST. Returns null if it has already sent the response, such as content that is shown only once. */
-  submit(ctx: Ctx): Promise<FormResult | null>
+  submit(ctx: Ctx, sender?: FormSender): Promise<FormResult | null>
 }
 
 export const initialFormState: FormState = {values: null, problems: [], refused: null, detail: {}, status: 200}
@@ -75,9 +90,7 @@ async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
     if (ctx.state.unread) throw ctx.state.unread
     const after = await submit(ctx)
     if (after) await redirectAfterChange(ctx, after.location, after.flash, after.created)
-    nameIgnoredFieldsInAnswer(ctx)
-  } catch (thrown) {
-    const error = includeUnknownFields(ctx, thrown)
+  } catch (error) {
     if (!(error instanceof Refusal)) throw error
     if (typeof error.detail.location === 'string') return redirectAfterChange(ctx, error.detail.location)
     const atFields = error.kind === 'invalid' || error === ctx.state.unread

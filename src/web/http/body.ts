@@ -100,7 +100,7 @@ async function readFormFields(ctx: Context, limits: TextLimits): Promise<Fields>
 }
 
 /** Parses a JSON body into form fields. Numbers and booleans are converted to strings. */
-async function readJsonFields(ctx: Context, limits: TextLimits): Promise<Fields> {
+async function readJsonFields(ctx: RequestContext, limits: TextLimits): Promise<Fields> {
   const {fields, add, buildRefusal} = createFieldCollector(limits)
   const countValues = createJsonValueCounter()
   const decoder = new StringDecoder()
@@ -109,7 +109,8 @@ async function readJsonFields(ctx: Context, limits: TextLimits): Promise<Fields>
     if (size > limits.bytes || countValues(chunk) > limits.values) throw buildRefusal()
     text += decoder.write(chunk)
   })
-  for (const [name, value] of Object.entries(parseObject(text + decoder.end())))
+  ctx.state.json = parseObject(text + decoder.end())
+  for (const [name, value] of Object.entries(ctx.state.json))
     for (const each of Array.isArray(value) ? value : [value])
       if (each !== null && each !== undefined) add(name, typeof each === 'string' ? each : JSON.stringify(each))
   return fields

@@ -24,14 +24,14 @@ export type RequestState = {
   sessionAtGate?: string
   /** The fields that were sent; a field sent several times is a list. */
   body: Record<string, string | string[]>
+  /** The body as it was sent, if it was JSON. Unlike `body`, it tells null and an empty list from a missing field. */
+  json?: object
   uploads: Upload[]
   /**
    * The reason why the uploaded files or the whole body were rejected. After rejected files, the other fields were still
    * read, so that the form can be shown again with them.
    */
   unread?: Refusal
-  /** The sent fields that the form does not read. Set only for a caller that asks for JSON or for strict handling. */
-  ignoredFields?: string[]
   /** The number of the user's pending tasks, keyed by the path of a navigation entry. */
   navCounts?: ReadonlyMap<string, number>
   /** The paths of the menu entries that lead to an inbox that is empty for this user (see `NavEntry.isEmptyInbox`). */
@@ -40,11 +40,9 @@ export type RequestState = {
   nextTask?: {label: Message; about: Message | null; href: string}
   /** The request has an API token, valid or not. */
   byProgram?: true
-  /** For a request with a token: whether the token may read this path. */
-  reaches?(path: string): Promise<boolean>
   /**
    * Runs the route for the method and URL now set on `ctx`, without a new HTTP request. After a POST, it is used to
-   * send an API client the page that a browser would be redirected to.
+   * answer a request for JSON with the page that a browser would be redirected to.
    */
   dispatch(ctx: Ctx): Promise<void>
 }

@@ -84,7 +84,7 @@ function sendFailure(ctx: Ctx, deps: Deps, failure: Failure): void {
   if (status === 503) ctx.set('Retry-After', '5')
   if (wantsJson(ctx)) {
     ctx.status = status
-    ctx.body = {error: {kind, message, fields, ...failure.askBack}, ignoredFields: ctx.state.ignoredFields}
+    ctx.body = {error: {kind, message, fields, ...failure.askBack}}
     return
   }
   if (kind === 'unauthenticated') {

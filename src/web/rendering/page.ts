@@ -1,5 +1,5 @@
-// Sends a page as HTML to browsers, or its view model as JSON to API clients. Also sends the response that follows a
-// change.
+// Sends a page as HTML to browsers, or its view model as JSON to scripts and tests. Also sends the response that
+// follows a change.
 import {type Deps, translator} from '#core'
 import type {Message} from '#lib'
 import type {Ctx} from '../http/context.ts'
@@ -36,8 +36,8 @@ export function show<Model extends Page>(ctx: Ctx, deps: Deps, view: string, mod
 export const translatorFor = (ctx: Ctx) => translator(ctx.state.lang)
 
 /**
- * Responds after a successful change. Browsers are redirected to `location`, where `message` is shown once. API clients
- * get that page's view model, with status 201 if a record was created.
+ * Responds after a successful change. Browsers are redirected to `location`, where `message` is shown once. A request for
+ * JSON gets that page's view model, with status 201 if a record was created.
  */
 export async function redirectAfterChange(
   ctx: Ctx,
@@ -49,8 +49,7 @@ export async function redirectAfterChange(
     const {routerPath} = ctx
     ctx.method = 'GET'
     ctx.url = location
-    if ((await ctx.state.reaches?.(ctx.path)) === false) ctx.body = {location}
-    else await ctx.state.dispatch(ctx)
+    await ctx.state.dispatch(ctx)
     Object.assign(ctx, {routerPath})
     ctx.set('Location', location)
     if (ctx.status === 200 && created) ctx.status = 201

@@ -81,7 +81,6 @@ onceOf(test)('a new route is closed to API tokens by default, even if its path r
       read: async () => (router) => {
         for (const path of paths) router.get(path, (ctx) => Object.assign(ctx, {body: {isNew: true}}))
         router.post('/personnel/leave/count', (ctx) => redirectAfterChange(ctx, '/'))
-        router.post('/personnel/units', (ctx) => redirectAfterChange(ctx, paths[0]))
       },
     },
   }
@@ -90,6 +89,5 @@ onceOf(test)('a new route is closed to API tokens by default, even if its path r
   const {get, post} = await createApiClient(hr)
   for (const path of paths) t.deepEqual([(await hr.get(path)).status, (await get(path)).status], [200, 403], path)
   t.is((await post('/personnel/leave/count')).status, 403, 'only its GET is open')
-  t.deepEqual((await post('/personnel/units')).json(), {location: paths[0]})
-  t.deepEqual([(await get('/Personnel/Officials/')).status, (await get('/personnel/nothing')).status], [200, 404])
+  t.deepEqual([(await get('/personnel/officials/')).status, (await get('/personnel/nothing')).status], [200, 403])
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {allRoutes} from '#services/api/description.ts'
 import {loadApprovalKinds} from '#services/approvals'
 import {testDeps} from '../../support/app.ts'
+import {allRoutes} from '../../support/pages/all-routes.ts'
 
 /**
  * For each type of approval request, the routes of the forms on which a user can backdate the document or its
@@ -51,7 +51,7 @@ test('every approval type has a form that accepts a past date, unless its figure
   const kinds = [...(await loadApprovalKinds(deps.modules)).keys()]
   t.deepEqual(kinds.sort(), [...Object.keys(datedForms), ...countedWhenProposed].sort())
   const dated = (await allRoutes(deps))
-    .filter(({form}) => /"(proposedOn|submittedOn|doneOn|onDay)":/.test(JSON.stringify(form?.takes?.() ?? {})))
+    .filter(({form}) => ['proposedOn', 'submittedOn', 'doneOn', 'onDay'].some((name) => form?.fields?.[name]))
     .map(({path}) => path)
   t.false(dated.includes('/agreements/:id/change'), 'a form without a date is told apart')
   t.deepEqual(

@@ -15,12 +15,10 @@ export async function fillAndSend({user, form}: CrawledForm) {
     const {status, body, headers} = await sendPost(user, {...form, fields}, jsonMimeType)
     const answer = headers['content-type']?.startsWith(jsonMimeType) ? JSON.parse(String(body)) : {}
     const error = status >= 400 ? answer.error : null
-    const ignored: string[] = answer.ignoredFields ?? []
     const refused = Object.keys(error?.fields ?? {}).filter(Boolean)
     const unseen = refused.filter((name) => !form.controls.some((control) => control.name === name))
     const guess = guesses[turn]
-    if (!guess || refused.length === 0 || unseen.length > 0)
-      return {status, message: String(error?.message), unseen, ignored}
+    if (!guess || refused.length === 0 || unseen.length > 0) return {status, message: String(error?.message), unseen}
     const typed = refused.map((name) => {
       const choices = form.controls.flatMap((control) => (control.name === name ? control.choices : [])).filter(Boolean)
       return {name, value: choices[turn] ?? choices[0] ?? guess, fixed: false}

@@ -1,6 +1,8 @@
+import {deepStrictEqual, strictEqual} from 'node:assert'
 import {modules} from '#app/modules.ts'
 import {listTokenAreas} from '#services/api'
-import type {Client} from '../app.ts'
+import {findOperation} from '#services/api/find-operation.ts'
+import type {Client, TestResponse} from '../app.ts'
 
 export const defaultTokenInput = {
   name: 'รายงานใน Excel',
@@ -9,15 +11,51 @@ export const defaultTokenInput = {
   lastDay: '2027-04-15',
 }
 
-/** Creates an API client that sends a bearer token, and no cookie or origin. */
+/**
+ * Requires that a successful answer has exactly the fields of its operation's schema.
+ * @throws Error if it has not
+ */
+async function requireDescribedAnswer(method: string, path: string, sending: Promise<TestResponse>) {
+  const response = await sending
+  const {operation} = (await findOperation({modules}, method, path.split('?')[0] ?? '')) ?? {}
+  if (response.status < 300 && operation && typeof operation.answer !== 'string') {
+    strictEqual(response.status, operation.status ?? 200)
+    deepStrictEqual(response.json(), operation.answer.parse(response.json()))
+  }
+  return response
+}
+
+/** Creates an API client that sends a bearer token, and no cookie or origin. It checks each answer against its schema. */
 export function apiClientWithToken(client: Client, secret: string) {
   const headers = {authorization: `Bearer ${secret}`, origin: '', accept: '*/*'}
   const nobody = client.as(null)
+  const post = (path: string, sending: Promise<TestResponse>) => requireDescribedAnswer('POST', path, sending)
   return {
     secret,
-    get: (path: string) => nobody.get(path, headers),
-    post: (path: string, fields: Record<string, string> = {}) => nobody.post(path, fields, headers),
+    get: (path: string) => requireDescribedAnswer('GET', path, nobody.get(path, headers)),
+    post: (path: string, fields: Record<string, string | string[]> = {}) =>
+      post(path, nobody.post(path, fields, headers)),
+    postJson: (path: string, fields: object = {}) => post(path, nobody.postJson(path, fields, headers)),
+    upload: (...[path, fields, files]: Parameters<Client['upload']>) =>
+      post(path, nobody.upload(path, fields, files, headers)),
   }
+}
+
+export type ApiClient = ReturnType<typeof apiClientWithToken>
+
+/** Answers each question of a 409 with its first choice, as the field `answers` takes it. */
+export const answerAll = ({json}: TestResponse): Record<string, string> =>
+  Object.fromEntries(json().error.questions.map(({id, choices}: {id: string; choices: string[]}) => [id, choices[0]]))
+
+/** Follows `next` and returns all pages of a list. */
+export async function readAllPages(program: ApiClient, path: string) {
+  const pages = []
+  for (let next: string | null = path; next; next = pages.at(-1).next) {
+    const {status, text, json} = await program.get(next)
+    strictEqual(status, 200, `${next}: ${text}`)
+    pages.push(json())
+  }
+  return pages
 }
 
 /** Creates an API token for a user, and returns an API client that uses it. */

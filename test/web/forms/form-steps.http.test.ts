@@ -2,11 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import type {Module} from '#core'
 import {Refusal} from '#lib'
-import {allRoutes} from '#services/api/description.ts'
 import {field, formGroup} from '#web'
 import {requiredText} from '#web/fields'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
+import {allRoutes} from '../../support/pages/all-routes.ts'
 import {createTestPerson} from '../../support/people.ts'
 
 const once = onceOf(test)
@@ -127,7 +127,7 @@ once(
   'every POST route declares its form fields, except those for signing in and for tracking a case by receipt code',
   async (t) => {
     const posts = (await allRoutes(await testDeps(t))).filter(({method}) => method === 'POST')
-    const undeclared = posts.filter(({form}) => !form?.takes).map(({path}) => path)
+    const undeclared = posts.filter(({form}) => !form?.fields).map(({path}) => path)
     t.true(posts.length > 600)
     t.deepEqual(
       undeclared.filter((path) => !/^\/(sign-in|sign-on|(report|tell)\/follow)/.test(path)),

@@ -2,7 +2,6 @@ import {can, type Deps, type Translate} from '#core'
 import {conflict} from '#lib'
 import {loadTimeline} from '#services/history'
 import {
-  alsoReads,
   buildTranslatedOptions,
   type Ctx,
   field,
@@ -90,7 +89,6 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   meetingForm('new', {
     path: `${items}/new`,
     postTo: items,
-    reads: alsoReads('from'),
     fields: {...agendaItemFields, ...filesWithTitlesFields, files: field.files({help: 'agenda.field.filesHelp'})},
     check: validateAttachmentTitles,
     widgets: (row, t) => ({...kindWidget(row, t), ...(isMeetingOver(row) && {files: null, fileTitles: null})}),

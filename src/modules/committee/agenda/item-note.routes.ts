@@ -2,7 +2,7 @@ import {type Deps, insertOrRejectDuplicate, type Tx} from '#core'
 import {conflict, forbidden, type Keys, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {isSameNormalisedText} from '#thai'
-import {alsoReads, getPageViewerContext, type PageViewerContextWithActor, type Routes} from '#web'
+import {getPageViewerContext, type PageViewerContextWithActor, type Routes} from '#web'
 import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {buildMeetingHeading, highestSecrecyLabel} from '../meeting/agenda.paper.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
@@ -93,7 +93,6 @@ export function privateNoteRoutes(router: Routes, deps: Deps): void {
       return {row, item, note: accountId === null ? undefined : await findOwnItemNote(deps.db, item.id, accountId)}
     },
     fields: privateNoteFields,
-    reads: alsoReads('was'),
     values: ({note}) => ({text: note && decryptItemNote(deps.keys, note)}),
     version: ({note}) => note?.version ?? 0,
     run(tx, {row, item}, {text}, {version, ctx}) {

@@ -4,7 +4,6 @@ import {listOfficeHoldersFromRegister, loadUnitDirectoryOnDate, searchPermittedP
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {type Day, fullName} from '#thai'
 import {
-  alsoReads,
   type Ctx,
   createChildEntryLoader,
   formGroup,
@@ -181,7 +180,6 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     postTo: members,
     load: (ctx) => loadAppointmentContext(ctx, deps),
     fields: newMemberFields,
-    reads: alsoReads('way', 'capacity', 'q', 'replacesId'),
     adapt: ({seating, kind}) => ({
       ...(seating?.way !== 'official' && {officialId: null}),
       ...(seating?.way !== 'post' && {positionId: null}),

@@ -135,7 +135,6 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
   })
   form('draft', {
     postTo: `${path}/draft`,
-    reads: (_, proceedings) => listDraftFieldNames(proceedings),
     async run(tx, proceedings, _, {version, ctx}) {
       await lockProceedings(tx, proceedings.row.id)
       await saveProceedingsDraft(tx.db, deps.keys, proceedings.owner, {

@@ -3,7 +3,7 @@ import {can, type Deps, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {hashReceiptCode} from '#services/portal'
-import {alsoReads, type Ctx, field, formGroup, getCallerWithSubmissionId, parseQueryParams, type Routes} from '#web'
+import {type Ctx, field, formGroup, getCallerWithSubmissionId, parseQueryParams, type Routes} from '#web'
 import {loadAgencyHeadField} from '../concern/concern.form.ts'
 import {
   buildTitleAndButtonLabels,
@@ -53,7 +53,6 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
   deskForm('entry', {
     path: newMatterPath,
     fields: newMatterFields,
-    reads: alsoReads('mobile'),
     async adapt(unitId, ctx) {
       const listed = {
         ...buildMatterClassificationSelects(await choices()),

@@ -62,10 +62,6 @@ export function externalSystemRoutes(router: Routes, deps: Deps): void {
     path: externalSystemsPath,
     fields: {keyed: field.hidden(idCheckboxesField('').schema), numbers: numberRows([])},
     adapt: (_, {state}) => ({numbers: numberRows(changedNumbers(state.body))}),
-    reads: (declared, _, {state}) => [
-      ...declared,
-      ...Object.keys(state.body).filter((name) => /^(number|was)-\w{26}$/.test(name)),
-    ],
     view: 'damrongtham/outside/list',
     async model({outside, ...names}, {state}, ctx) {
       const {ability} = ctx.state.caller

@@ -19,7 +19,7 @@ import {listOrderNumberConfirmations} from '../step/order-number.ts'
 import {docketStepDocumentTemplate} from '../step/paper.ts'
 import {canEditStepDocumentNumber} from '../step/step.actions.ts'
 import {formatStepName} from '../step/step.page.ts'
-import {buildStepForm, listStepFieldNames, restoreStepAnswers, stepDateFields} from '../step/step-form.ts'
+import {buildStepForm, restoreStepAnswers, stepDateFields} from '../step/step-form.ts'
 import {createDocketCorrectionPreview} from './consequences.ts'
 import {
   buildStepCorrectionContext,
@@ -55,11 +55,6 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
   form('correction', {
     ...common('correction'),
     adapt: () => stepDateFields,
-    async reads(declared, {row, ...now}) {
-      const kind = canCorrectDocketStep(row) && findDocketStepKind(row.kind)
-      const stepFields = kind ? await listStepFieldNames(kind, buildStepCorrectionContext(now, row)) : []
-      return [...declared, ...stepFields, ...Object.keys(stepCorrectionFields)]
-    },
     questions: (at, days, {state}) =>
       listOrderNumberConfirmations(at, findDocketStepKind(at.row.kind), {
         letter: state.body.letter,

@@ -145,12 +145,6 @@ export async function buildStepForm(kind: StepKind, at: DocketStepContext, t: Tr
   return {fields: buildFormWidgets(all, kind.area, t, changes).visible, first: getInitialAnswers(asks)}
 }
 
-export const listStepFieldNames = async (kind: StepKind, at: DocketStepContext): Promise<string[]> => [
-  ...Object.keys(await buildStepQuestions(kind, at)),
-  'files',
-  'scans',
-]
-
 /**
  * Returns the form input of a stored step. For steps from earlier releases, which did not store it, the input is
  * reconstructed from the step's summary.

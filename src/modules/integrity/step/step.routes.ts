@@ -23,7 +23,7 @@ import {
   resolveStepAccused,
 } from './step.actions.ts'
 import {formatStepName} from './step.page.ts'
-import {buildStepForm, listStepFieldNames, stepDateFields} from './step-form.ts'
+import {buildStepForm, stepDateFields} from './step-form.ts'
 
 const stepRoutePattern = docketStepPath(':id', ':step')
 
@@ -38,12 +38,6 @@ export function stepRoutes(router: Routes, deps: Deps): void {
         throw conflict('docket.problem.notNow')
     },
     adapt: () => stepDateFields,
-    reads: async (declared, {kind, ...at}) => [
-      ...declared,
-      ...(await listStepFieldNames(kind, at)),
-      'taken',
-      'replaces',
-    ],
     questions: (at, days, {state}) =>
       listOrderNumberConfirmations(at, at.kind, {letter: state.body.letter, onDay: Reflect.get(days, 'onDay')}),
     follows: async (db, at, t) => (at.kind.kind === 'revoked' ? createDocketCorrectionPreview(deps)(db, at, t) : []),

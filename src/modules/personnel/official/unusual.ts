@@ -87,7 +87,10 @@ export const isBrowserSubmission = (body: Record<string, unknown>): boolean => b
 export const appendUnusualValuesConfirmation = (unusual: readonly Problem[]): Problem[] =>
   unusual.length === 0
     ? []
-    : [...unusual, {field: unusualConfirmationField, message: {key: 'official.form.confirmUnusual'}}]
+    : [
+        ...unusual.map((problem) => ({...problem, confirmedBy: unusualConfirmationField})),
+        {field: unusualConfirmationField, message: {key: 'official.form.confirmUnusual'}},
+      ]
 
 export const unusualValueConfirmationFields = {
   [unusualConfirmationField]: field.custom(

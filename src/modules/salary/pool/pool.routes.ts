@@ -5,7 +5,6 @@ import {can, type Deps} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {buildNormalisedSearchText} from '#thai'
 import {
-  alsoReads,
   type Ctx,
   field,
   formGroup,
@@ -137,7 +136,6 @@ export function poolRoutes(router: Routes, deps: Deps): void {
       load: (ctx: Ctx) => loadPool(ctx, deps),
       fields,
       adapt: adaptFieldsToPool,
-      reads: alsoReads('try'),
       values: (pool) => ({
         ...typedRates(pool, parsePoolRatesAndReserve(pool)),
         reservePercent: formatHundredthsAsDecimal(pool.reservePercent),

@@ -1,15 +1,6 @@
 import {type Deps, demoCommand, type Role, roles, type Translate, transact} from '#core'
 import {notFound} from '#lib'
-import {
-  alsoReads,
-  type Ctx,
-  formGroup,
-  getRequestedLanguage,
-  listTours,
-  type Routes,
-  setLangCookie,
-  tourStepPath,
-} from '#web'
+import {type Ctx, formGroup, getRequestedLanguage, listTours, type Routes, setLangCookie, tourStepPath} from '#web'
 import {findAccountWithPasswordHash} from '../account/account.store.ts'
 import {readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
 import {buildNewlyAuthenticatedCaller, startSession} from '../sign-in/sign-in.actions.ts'
@@ -26,7 +17,6 @@ export function demoRoutes(router: Routes, deps: Deps): void {
   })
   formGroup(router, deps, {messages: 'identity.signIn'})('demo', {
     postTo: '/demo/sign-in',
-    reads: alsoReads('account', 'to'),
     handle: (_record, _input, {ctx}) => signInAs(ctx, deps, String(ctx.state.body.account ?? '')),
     redirect: (_result, _record, ctx) => toSafeRedirectPath(ctx.state.body.to),
     flash: null,

@@ -26,10 +26,8 @@ export function tableUploadRoutes(router: Routes, deps: Deps): void {
   // The form declares no fields, because the questions differ for each table. `buildImportPanel` shows them and
   // `parseChangedAnswers` reads them.
   const form = formGroup(router, deps, {messages: 'table', load: (ctx) => loadRequestedUpload(ctx, deps)})
-  const reads = (_: string[], {reading}: UploadedTable) => (reading?.questions ?? []).map(questionFieldName)
   form('answer', {
     path: uploadedTablePath(':id'),
-    reads,
     view: 'table',
     model: (sent, {state}, ctx) => readingPage(ctx, deps, sent, state),
     handle: (sent, _, {ctx}) =>
@@ -39,7 +37,6 @@ export function tableUploadRoutes(router: Routes, deps: Deps): void {
   })
   form('draft', {
     postTo: `${uploadedTablePath(':id')}/draft`,
-    reads,
     handle: (sent, _, {ctx}) => saveDraft(ctx, deps, sent),
     respond(_result, _sent, ctx) {
       ctx.status = 204

@@ -2,7 +2,7 @@ import type {Deps, Translate} from '#core'
 import {conflict, idPattern, notFound, orNotFound, pluckIds} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {listRoutes, sendSpreadsheetExport} from '#services/lists'
-import {alsoReads, type Ctx, field, formGroup, getPageViewerContext, parseQueryParams, type Routes} from '#web'
+import {type Ctx, field, formGroup, getPageViewerContext, parseQueryParams, type Routes} from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
 import {workingPaperRoute} from '../../fieldwork/paper/paper-route.ts'
 import {loadEngagementForWorkingPapers, loadWorkingPaper} from '../../fieldwork/paper/read-paper.ts'
@@ -76,7 +76,6 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       return {paperId: {options: [{value: 'new', label: t('analysis.paper.new')}, ...papers]}, results: {options}}
     },
     values: ({offered}) => ({paperId: 'new', results: pluckIds(offered)}),
-    reads: alsoReads('result'),
     page({named, ...data}, t) {
       const back = named ? resultPath(data.ledger, named.id) : ledgerTestsPath(data.ledger)
       const label = named ? formatAnalysisName(named.kind, t) : t('analysis.tests.title')
@@ -113,7 +112,6 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     load: (ctx: Ctx) => loadCompletedResult(ctx, deps),
     fields: {hit: field.asRemovableField(field.integer(1, maxStoredAnalysisRows))},
     adapt: (_, {state}) => (state.body.hit === 'all' ? {hit: null} : {}),
-    reads: alsoReads('hit'),
     run: (tx, data, {hit}) => draftFindingFromHit(tx, data, hit),
     redirect: findingPath,
     flash: 'analysis.said.finding',

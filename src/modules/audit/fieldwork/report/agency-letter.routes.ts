@@ -3,16 +3,7 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {buildDraftLinksNotice, signedDocumentPart, signedOriginalFields} from '#services/documents'
-import {
-  alsoReads,
-  type Ctx,
-  correctionForm,
-  correctionReason,
-  field,
-  formGroup,
-  parseQueryParams,
-  type Routes,
-} from '#web'
+import {type Ctx, correctionForm, correctionReason, field, formGroup, parseQueryParams, type Routes} from '#web'
 import {engagementCorrectionFields} from '../engagement/engagement.fields.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {loadResponseDueWidgets, responseDueField} from '../engagement/response-deadline.ts'
@@ -65,7 +56,6 @@ export function agencyLetterRoutes(router: Routes, deps: Deps): void {
   ]
   const form = formGroup<AgencyLetter>(router, deps, {messages: 'agencyLetter', above})
   const common = {
-    reads: alsoReads('about'),
     lead: ({agencyName}: AgencyLetter) => ({agency: agencyName}),
     page: ({id}: AgencyLetter) => ({hidden: [{name: 'about', value: id}]}),
   }
@@ -96,7 +86,6 @@ export function agencyLetterRoutes(router: Routes, deps: Deps): void {
       return {id: letter.engagement.id, entry: orNotFound(letter.entry), letter}
     },
     ...correctionForm(deps, furtherDraftLetterCorrection),
-    reads: common.reads,
     lead: ({letter}) => common.lead(letter),
     page: ({letter}) => common.page(letter),
     // As for the first letter, the due date is the one that the letter states, and does not move with the letter's date.

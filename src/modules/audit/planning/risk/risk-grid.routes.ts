@@ -18,7 +18,6 @@ import {riskGridPage} from './risk-grid.page.ts'
 import {
   filteredRiskGridPath,
   listDifferentlyScoredRiskFactors,
-  listRiskGridFieldNames,
   listSubmittedAreaIds,
   parseRiskGridFilter,
   type RiskGridFilter,
@@ -31,7 +30,6 @@ export function riskGridRoutes(router: Routes, deps: Deps): void {
     path: riskGridPath,
     load: (ctx) => loadRiskFormYear(ctx, deps, 'draft', 'Auditable'),
     fields: hiddenFiscalYearField,
-    reads: (declared, _, {state}) => [...declared, 'after', ...listRiskGridFieldNames(state.body)],
     view: 'audit/risk/grid',
     model: (requested, {state}, ctx) => gridModel(ctx, deps, requested, state),
     // The grid's rows are not declared as form fields. `saveRiskGrid` parses them after locking the year's assessment,

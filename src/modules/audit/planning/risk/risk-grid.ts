@@ -77,9 +77,6 @@ export const listSubmittedAreaIds = (body: RequestState['body']): string[] => [
   ),
 ]
 
-export const listRiskGridFieldNames = (body: RequestState['body']): string[] =>
-  listSubmittedAreaIds(body).flatMap((id) => [...riskFactorKeys, 'reason', 'was'].map((key) => `${id}.${key}`))
-
 export type ChangedRiskGridRow = {id: string; was: string; mark: string; payload: RiskGridPayload}
 
 /**

@@ -11,11 +11,12 @@ export {newOfficialPage, officialCorrectionPage, officialUnitOptions, toOfficial
 export {type OfficialFormBody, type ParsedOfficialForm, readOfficialForm} from './form.ts'
 export {
   collectSectionFields,
+  fieldNamesByFileSection,
   newOfficialSections,
   officialContactFields,
   officialCorrectionSections,
   personalDetailFields,
 } from './official.fields.ts'
 export {groupDatedChangeInputs, type OfficialCorrectionPlan, planOfficialCorrection} from './plan.ts'
-export {datedChangeSchema} from './step.ts'
+export {datedChangeSchema, officialHistoryEditTypes} from './step.ts'
 export {describePositionVacancyEffect} from './vacated-post.store.ts'

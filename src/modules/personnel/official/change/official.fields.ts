@@ -153,8 +153,6 @@ const namesOf = (...groups: Fields[]): string[] => groups.flatMap((fields) => Ob
  * confirming unusual values are not listed, because every card's form has them.
  */
 export const fieldNamesByFileSection = {
-  // API clients may send the telephone and email with `?card=person`, so the personal details card accepts these fields
-  // too.
   person: ['nationalId', 'title', 'firstName', 'surname', 'sex', 'education', ...namesOf(officialContactFields)],
   contact: namesOf(officialContactFields),
   post: namesOf(post, mannerFields('posting'), {salary}, mannerFields('salary')),

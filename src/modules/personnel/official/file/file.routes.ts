@@ -131,10 +131,6 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       return row
     },
     fields: collectSectionFields(officialCorrectionSections),
-    reads(declared, _, ctx) {
-      const otherCardFields = listFieldsOutsideFileSections(listFileSectionsToEdit(parseQueryParams(ctx).card))
-      return declared.filter((name) => !otherCardFields.includes(name))
-    },
     widgets: async (row, _, ctx, {values, problems}) => ({
       unitId: {options: officialUnitOptions(await contextOf(ctx, deps), row.unitId)},
       ...Object.fromEntries(

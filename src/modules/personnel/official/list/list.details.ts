@@ -1,9 +1,9 @@
 // Adds the features of a roster to the staff list: extra columns and filters, sorting, counts and saved lists.
-import {canSome, type Deps, type Translate} from '#core'
+import {type Caller, canSome, type Deps, type Translate} from '#core'
 import {once, pluckIds} from '#lib'
 import {applyListSortAndGrouping, hasRefusedFilters} from '#services/lists'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, readNationalId} from '#thai'
-import {type Ctx, getPageViewerContext, withQuery} from '#web'
+import {type Ctx, getPageViewerContext, type PageViewerContext, withQuery} from '#web'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {buildRosterFilters, rosterFilterValues, toRosterQueryParams} from '../../roster/choice.ts'
 import type {RosterColumnName} from '../../roster/columns.ts'
@@ -11,6 +11,7 @@ import {recordRosterViewed} from '../../roster/roster.export.ts'
 import {buildRosterCells, buildRosterHeadings, listRosterCaveats, rosterFilterLabels} from '../../roster/roster.page.ts'
 import {createRosterLoader} from '../../roster/roster.read.ts'
 import {rosterListColumns} from '../../roster/roster.source.ts'
+import type {RosterRow} from '../../roster/roster.store.ts'
 import {canListOfficials, rosterOptionsFormPath, rosterPath} from '../../roster/roster.ts'
 import {
   buildPlainRosterOptions,
@@ -38,17 +39,16 @@ const defaultColumns: readonly RosterColumnName[] = [
 ]
 
 /**
- * Prepares the staff list's extra columns, filters and sorting. `list.rows` is null if the query uses none of them.
+ * Builds the source of the staff list's rows for sorting, counting and the extra filters.
  * @throws Refusal `invalid`
  */
-export async function prepareStaffListColumnsAndFilters(
-  ctx: Ctx,
+export async function createStaffListSource(
   deps: Deps,
+  reader: PageViewerContext,
   query: Record<string, string>,
   moment: AsOfAndKnownDates | null,
 ) {
-  const reader = getPageViewerContext(ctx, deps)
-  const {ability, today, t} = reader
+  const {ability, today} = reader
   const filter = parseOfficialListFilter(query)
   const directory = await unitDirectory(deps.db, moment?.asOf)
   // Rosters do not support `knownOn`, the register as it was known on an earlier date.
@@ -74,7 +74,45 @@ export async function prepareStaffListColumnsAndFilters(
   }
 
   const columns = hasRoster ? rosterListColumns(ability, directory, reader.lang) : []
+
+  /**
+   * Loads the values of the extra columns for these rows, and records their reading in the trail. A column by which the
+   * list is sorted or filtered is shown, so that the reader can see why a row is there.
+   */
+  async function readExtraColumns(caller: Caller, rows: readonly RosterRow[]) {
+    const roster = await open()
+    const {choice} = roster
+    const used = [...new Set([...arrangedBy, ...buildRosterFilters(choice).map(({name}) => name)])]
+    const shown = query.columns
+      ? [...new Set([...choice.columns, ...used.filter((name) => name !== 'status')])]
+      : used.filter((name) => !defaultColumns.includes(name))
+    await recordRosterViewed(deps, caller, roster, [...shown, ...used], rows.length)
+    const notes = listRosterCaveats(roster, [...shown, ...used].includes('age'), reader)
+    return {roster, shown, notes, facts: await roster.factsOf(rows, shown)}
+  }
+
   const source = {columns, readAll, filtersInMemory: details.length > 0 || dependsOnLeave}
+  return {source, filter, hasRoster, details, choose, readExtraColumns}
+}
+
+/**
+ * Prepares the staff list's extra columns, filters and sorting. `list.rows` is null if the query uses none of them.
+ * @throws Refusal `invalid`
+ */
+export async function prepareStaffListColumnsAndFilters(
+  ctx: Ctx,
+  deps: Deps,
+  query: Record<string, string>,
+  moment: AsOfAndKnownDates | null,
+) {
+  const reader = getPageViewerContext(ctx, deps)
+  const {ability, today, t} = reader
+  const {source, filter, hasRoster, details, choose, readExtraColumns} = await createStaffListSource(
+    deps,
+    reader,
+    query,
+    moment,
+  )
   const list = await applyListSortAndGrouping(ctx, source, {pageSize: officialListPageSize})
 
   /**
@@ -82,15 +120,8 @@ export async function prepareStaffListColumnsAndFilters(
    * the notes that explain the figures.
    */
   async function readDetailedParts(rows: NonNullable<typeof list.rows>) {
-    const roster = await open()
+    const {roster, shown, notes, facts} = await readExtraColumns(ctx.state.caller, rows)
     const {choice} = roster
-    const used = [...new Set([...arrangedBy, ...buildRosterFilters(choice).map(({name}) => name)])]
-    // A column by which the list is sorted or filtered is shown, so that the reader can see why a row is there.
-    const shown = query.columns
-      ? [...new Set([...choice.columns, ...used.filter((name) => name !== 'status')])]
-      : used.filter((name) => !defaultColumns.includes(name))
-    await recordRosterViewed(deps, ctx.state.caller, roster, [...shown, ...used], rows.length)
-    const facts = await roster.factsOf(rows, shown)
     const heads = buildRosterHeadings(shown, t)
     const exported = toRosterQueryParams({...choice, columns: query.columns ? shown : [...defaultColumns, ...shown]})
     const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official') && !readNationalId(filter.text).ok
@@ -105,7 +136,7 @@ export async function prepareStaffListColumnsAndFilters(
           label,
           href: withQuery(officialsPath, {...query, [name]: null, skip: null}),
         })),
-      notes: listRosterCaveats(roster, [...shown, ...used].includes('age'), reader),
+      notes,
       workbook: mayExport
         ? withQuery(`${rosterPath}/export.xlsx`, {...exported, ...Object.fromEntries(list.parameters)})
         : null,
@@ -129,7 +160,7 @@ export async function prepareStaffListColumnsAndFilters(
     detailed: list.rows && !hasRefusedFilters(ctx) ? await readDetailedParts(list.rows) : null,
     choiceLink: hasRoster && isKnownStatus(filter.only.status) ? choiceLink() : null,
     quickFilters: quickFilters(
-      columns.map(({name}) => name),
+      source.columns.map(({name}) => name),
       today,
       t,
     ),

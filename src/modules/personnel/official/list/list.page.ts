@@ -21,7 +21,12 @@ import {
  * Builds one official's row in the staff list. It contains only fields of the `basic` group, such as name, position and
  * unit.
  */
-const itemOf = (row: OfficialListResult['rows'][number], directory: UnitDirectory, then: string, t: Translate) => ({
+export const buildOfficialListItem = (
+  row: OfficialListResult['rows'][number],
+  directory: UnitDirectory,
+  then: string,
+  t: Translate,
+) => ({
   id: row.id,
   href: `${officialsPath}/${row.id}${then}`,
   name: row.name,
@@ -150,7 +155,7 @@ export function officialsPage(
       },
       t,
     ),
-    items: rows.map((row) => itemOf(row, directory, then, t)),
+    items: rows.map((row) => buildOfficialListItem(row, directory, then, t)),
     previous: earlier && first ? buildPageLink(query, 'before', first) : null,
     next: later && last ? buildPageLink(query, 'after', last) : null,
     total: total ?? (earlier || later ? null : rows.length),

@@ -26,6 +26,8 @@ import {
   type PastOfficialListRow,
   sumOfficialCounts,
 } from '../search/index.ts'
+import {listFutureEntrants} from '../staff.store.ts'
+import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../study-leave.store.ts'
 import {
   applyFilterToOfficialScope,
   type FilteredOfficialScope,
@@ -52,6 +54,25 @@ export type OfficialListResult = {
 }
 
 type ListDeps = Pick<Deps, 'db' | 'keys'>
+
+/** Loads a page of the list with its default columns and order, for today or for the `moment`. */
+export async function loadUsualOfficialListPage(
+  deps: Deps,
+  ability: Ability,
+  query: OfficialListParams,
+  moment: AsOfAndKnownDates | null,
+): Promise<OfficialListResult> {
+  const read = moment
+    ? await loadPastOfficialListPage(deps, ability, query, moment)
+    : await loadOfficialListPage(deps, ability, query)
+  const studying = await loadOfficialsOnStudyLeave(deps.db, moment?.asOf ?? deps.clock.today())
+  const entrants = moment ? [] : await listFutureEntrants(deps.db, deps.clock.today())
+  const rows = read.rows.map((row) => {
+    const entersOn = entrants.find(({id}) => id === row.id)?.enteredOn
+    return entersOn ? {...row, entersOn} : withStudyLeaveStatus(row, studying)
+  })
+  return {...read, rows}
+}
 
 /** Loads one page of the officials whom the user may see. Runs one query, plus the counts when they are not cached. */
 export async function loadOfficialListPage(

@@ -9,7 +9,6 @@ import {
   parseQueryParams,
   type Routes,
   translatorFor,
-  wantsJson,
   withQuery,
 } from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
@@ -24,16 +23,13 @@ import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {asOfDatesToQueryParams, listAsOfDateProblems, parseAsOfDateParams} from '../moment/moment.page.ts'
 import {officialPath, officialsPath, ownPersonnelFilePath, personnelTypes} from '../official.ts'
 import {allStatusesFilterValue, inServiceStatusFilterValue, officialStatuses} from '../official-status.ts'
-import {listFutureEntrants} from '../staff.store.ts'
-import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../study-leave.store.ts'
 import {prepareStaffListColumnsAndFilters} from './list.details.ts'
 import {officialExportFormats, officialsSheet} from './list.export.ts'
 import {buildEmptyState, listActiveOfficialFilters, officialsPage} from './list.page.ts'
 import {
   countExportableOfficials,
   listMovedOutNotes,
-  loadOfficialListPage,
-  loadPastOfficialListPage,
+  loadUsualOfficialListPage,
   type OfficialListResult,
 } from './list.read.ts'
 import {
@@ -128,10 +124,7 @@ export function officialRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/**
- * Loads a page of the list with its default columns and order. A search that finds no one in service is repeated to
- * include former staff.
- */
+/** A search that finds no one in service is repeated to include former staff. */
 async function readUsualPage(
   deps: Deps,
   ability: Ability,
@@ -139,27 +132,17 @@ async function readUsualPage(
   moment: AsOfAndKnownDates | null,
   isDefaultStatus: boolean,
 ): Promise<OfficialListResult> {
-  const read = moment
-    ? await loadPastOfficialListPage(deps, ability, query, moment)
-    : await loadOfficialListPage(deps, ability, query)
-  if (read.rows.length === 0 && read.filter.text !== '' && isDefaultStatus)
-    return readUsualPage(deps, ability, {...query, status: ''}, moment, false)
-  const studying = await loadOfficialsOnStudyLeave(deps.db, moment?.asOf ?? deps.clock.today())
-  const entrants = moment ? [] : await listFutureEntrants(deps.db, deps.clock.today())
-  const rows = read.rows.map((row) => {
-    const entersOn = entrants.find(({id}) => id === row.id)?.enteredOn
-    return entersOn ? {...row, entersOn} : withStudyLeaveStatus(row, studying)
-  })
-  return {...read, rows}
+  const read = await loadUsualOfficialListPage(deps, ability, query, moment)
+  const isRepeated = read.rows.length === 0 && read.filter.text !== '' && isDefaultStatus
+  return isRepeated ? loadUsualOfficialListPage(deps, ability, {...query, status: ''}, moment) : read
 }
 
 async function pageOf(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
   const {ability, t} = reader
   const sentQuery = parseQueryParams(ctx)
-  // The default filter 'in service' is not applied for API clients, which have always received everyone, or for users
-  // who see only their own file.
-  const isDefaultStatus = !sentQuery.status && !wantsJson(ctx) && canListOfficials(ability)
+  // The default filter 'in service' is not applied for users who see only their own file.
+  const isDefaultStatus = !sentQuery.status && canListOfficials(ability)
   const query = isDefaultStatus ? {...sentQuery, status: inServiceStatusFilterValue} : sentQuery
   const params = parseAsOfDateParams(query, reader.today)
   const {moment} = params

@@ -4,7 +4,7 @@ import type {Deps, Translate, Tx} from '#core'
 import {orNotFound} from '#lib'
 import {loadApprovalKinds} from '#services/approvals'
 import {fullName} from '#thai'
-import {alsoReads, type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
+import {type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
 import {omitFormFields} from '../../fields.ts'
 import {
   areUnusualValuesConfirmed,
@@ -108,7 +108,6 @@ export function registerOrderLineForms(
         ...(!isCorrection && {reason: null}),
       }),
       widgets: buildOrderLineFormWidgets,
-      reads: alsoReads('q'),
       async values({line, found}) {
         if (line) return valuesOf(line)
         const {officials} = await found()

@@ -1,0 +1,3 @@
+import type {Operation} from '#services/api'
+
+export const operations: Operation[] = []

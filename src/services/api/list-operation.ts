@@ -1,0 +1,173 @@
+// A list for programs. It sorts, counts and selects by the same columns as the list's page, and pages with `next`.
+import {z} from 'zod'
+import {invalid, type Problem} from '#lib'
+import {arrangeListRows, type ListSource} from '#services/lists'
+import {withQuery} from '#web'
+import {type ChangeSource, changesAnswer, changesQuery, readChangesPage} from './changes.ts'
+import * as input from './input.ts'
+import {type ApiRequest, type NoFields, type Operation, type OperationHead, readOperation} from './operation.ts'
+import {describeUnknown, type Shape, type ValuesOf} from './read-request.ts'
+import {href, text} from './shapes.ts'
+
+/** The names of the columns by which programs can sort, count or select. These names are promised. */
+type ColumnNames = {sort?: readonly string[]; count?: readonly string[]; dates?: readonly string[]}
+
+type RowsPage<Row> = {
+  rows: readonly Row[]
+  total: number | null
+  /** The query parameters that lead to the next page; null on the last. */
+  next: Record<string, string | number> | null
+}
+
+type OpenedList<Row, Item, More> = {
+  source: ListSource<Row>
+  /**
+   * Reads one page in the default order from the database, or returns null if only `source.readAll` can apply the
+   * filters. A list that can be long needs it, because otherwise each page reads all rows.
+   */
+  readPage?(): Promise<RowsPage<Row> | null>
+  /** Reads the rows with these ids that pass the filters. The default picks them from `source.readAll`. */
+  readRows?(ids: string[]): Promise<readonly Row[]>
+  /** Converts the rows of one page to `items`, and adds the answer's `more` fields. */
+  present(rows: readonly Row[]): Promise<{items: Item[]} & More> | ({items: Item[]} & More)
+}
+
+type ListOperation<Row, Query extends Shape, Item extends z.ZodType, More extends Shape> = OperationHead<Query> & {
+  /** The message key of the answer's `title`. */
+  title: string
+  item: Item
+  /** Further fields of the answer. */
+  more?: More
+  columns?: ColumnNames
+  /** The parameters with which `readPage` pages, which are declared in `query`. */
+  cursors?: readonly (keyof NoInfer<Query>)[]
+  /** Lets the list take `changedSince`. */
+  changes?: ChangeSource<ApiRequest<NoInfer<Query>>>
+  /** Checks the caller's permission and applies the list's own filters. */
+  open(request: ApiRequest<Query>): Promise<OpenedList<Row, z.output<NoInfer<Item>>, ValuesOf<NoInfer<More>>>>
+}
+
+/** The number of items on a page, unless `readPage` has its own. */
+export const apiPageSize = 100
+
+/** The schema of a parameter that says where a page begins. */
+export const cursorParameter = input
+  .text(600)
+  .optional()
+  .describe('Where the page begins. Do not make it: follow `next`.')
+
+function buildColumnParameters({sort = [], count = [], dates = []}: ColumnNames): Shape {
+  const sortKeys = sort.flatMap((name) => [name, `-${name}`])
+  const parameters: Shape = {}
+  if (sort.length > 0)
+    parameters.sort = input
+      .choice(sortKeys)
+      .optional()
+      .describe('The column to sort by. A minus sign reverses the order.')
+  if (count.length > 0)
+    parameters.countBy = input.commaList(input.choice(count), 2).optional().describe('One or two columns to count by.')
+  for (const name of count)
+    parameters[`is.${name}`] = input.text(255).optional().describe(`Only the rows that are counted under this key.`)
+  for (const name of dates) {
+    parameters[`from.${name}`] = input.date.optional().describe('The first day of a range.')
+    parameters[`to.${name}`] = input.date.optional().describe('The last day of a range.')
+  }
+  return parameters
+}
+
+const countLine = z.object({
+  keys: z
+    .array(text)
+    .describe('Its key in each column of `countBy`; `(none)` if unrecorded, `(hidden)` if restricted.'),
+  label: text.describe('Its last key, in words.'),
+  count: z.int().describe('The number of records.'),
+  totals: z.record(text, z.number()).describe('The sums of the list’s amounts and numbers, by column.'),
+  href: href.describe('The path and query of its rows.'),
+})
+
+const counts = z
+  .object({
+    lines: z.array(countLine).describe('Each group, followed by its subgroups.'),
+    total: countLine.describe('All rows.'),
+  })
+  .meta({id: 'Counts'})
+
+/** Declares a GET that lists records. */
+export function listOperation<
+  Row extends {id: string},
+  Item extends z.ZodType,
+  Query extends Shape = NoFields,
+  More extends Shape = NoFields,
+>(declared: ListOperation<Row, Query, Item, More>): Operation {
+  const {columns = {}, cursors = [], changes} = declared
+  const columnParameters = buildColumnParameters(columns)
+  const skip = input.integer(0, 1e9).optional().describe('Where the page begins. Do not make it: follow `next`.')
+  const answer = z.object({
+    title: text.describe('The name of the list.'),
+    items: z.array(declared.item).describe('The records of this page.'),
+    next: href.nullable().describe('The path and query of the next page; null on the last.'),
+    total: z.int().nullable().describe('The number of items on all pages; null where they are not counted.'),
+    ...(columns.count && {counts: counts.nullable().describe('The counts that `countBy` asks for; else null.')}),
+    ...(changes && changesAnswer),
+    ...declared.more,
+  })
+
+  async function read(request: ApiRequest<Query>) {
+    const {ctx, t} = request
+    const query: Record<string, unknown> = request.query
+    const own = [...new URLSearchParams(ctx.querystring)].filter(
+      ([name]) => !['skip', 'afterChange', ...cursors].includes(name),
+    )
+    const linkTo = (more: RowsPage<Row>['next']) => more && withQuery(withQuery(ctx.path, own), more)
+    const arranging = Object.keys(columnParameters).filter((name) => query[name] !== undefined)
+    const list = await declared.open(request)
+    const respond = async ({rows, total, next}: RowsPage<Row>, more: object = {}) => ({
+      title: t(declared.title),
+      ...(await list.present(rows)),
+      next: linkTo(next),
+      total,
+      ...(columns.count && {counts: null}),
+      ...(changes && {removed: [], nextChangedSince: null, restoredAt: null}),
+      ...more,
+    })
+    if (changes && query.changedSince) {
+      if (arranging.length > 0) throw invalid(arranging.map((field) => ({field, message: {key: 'api.notWithChanges'}})))
+      const readRows = list.readRows ?? ((ids) => pickRows(list.source, ids))
+      const {page, ...more} = await readChangesPage(request, changes, readRows)
+      return respond(page, more)
+    }
+    const page = arranging.length === 0 && query.skip === undefined && (await list.readPage?.())
+    if (page) return respond(page)
+    const parameters = Object.fromEntries(arranging.map((name) => [name, String(query[name])]))
+    const problems = findUnreadableColumns(parameters, list.source)
+    if (problems.length > 0) throw invalid(problems)
+    const unarranged = withQuery(
+      ctx.path,
+      own.filter(([name]) => !(name in columnParameters)),
+    )
+    const {rows, counts, unknownKeys} = await arrangeListRows(list.source, parameters, unarranged, t)
+    if (unknownKeys.length > 0)
+      throw invalid(unknownKeys.map(({field, key, known}) => ({field, message: describeUnknown('value', key, known)})))
+    const start = Number(query.skip ?? 0)
+    const end = start + apiPageSize
+    const next = end < rows.length ? {skip: end} : null
+    return respond({rows: rows.slice(start, end), total: rows.length, next}, columns.count && {counts})
+  }
+
+  const query = {...declared.query, ...columnParameters, ...(changes && changesQuery), skip} as unknown as Query
+  return readOperation<z.ZodType, Query>({...declared, query, answer, read})
+}
+
+async function pickRows<Row extends {id: string}>(source: ListSource<Row>, ids: string[]): Promise<Row[]> {
+  const wanted = new Set(ids)
+  return (await source.readAll([])).filter(({id}) => wanted.has(id))
+}
+
+/** Finds the parameters that name a column which this reader lacks. A page would ignore them. */
+function findUnreadableColumns<Row>(parameters: Record<string, string>, {columns}: ListSource<Row>): Problem[] {
+  return Object.entries(parameters).flatMap(([field, value]) => {
+    const names = field.includes('.') ? field.split('.').slice(1) : value.replace(/^-/, '').split(',')
+    const missing = names.find((name) => !columns.some((column) => column.name === name))
+    return missing ? {field, message: {key: 'api.columnUnavailable', values: {column: missing}}} : []
+  })
+}

@@ -1,0 +1,3 @@
+import type {ApiCalls} from '../generated-client.ts'
+
+export const callCompliance: ApiCalls = async () => {}
