@@ -18,11 +18,7 @@ import {loadEnvironment, runOrExit} from './start.ts'
  */
 const firstDay = '2026-10-01'
 
-// Unknown options are ignored, for backward compatibility.
-const {values: options} = parseArgs({
-  options: {dev: {type: 'boolean'}, 'from-source': {type: 'boolean'}, lang: {type: 'string'}},
-  strict: false,
-})
+const options = readOptions()
 
 /** True when started by `npm run dev`, which keeps its data between starts. */
 const isDev = options.dev === true
@@ -40,9 +36,22 @@ if (isDev) {
   process.emit('SIGINT')
 }
 
+/** Reads the command line. Wrong use exits with 2, as it does for every command. */
+function readOptions() {
+  try {
+    const {values} = parseArgs({
+      options: {dev: {type: 'boolean'}, 'from-source': {type: 'boolean'}, lang: {type: 'string', default: 'th'}},
+    })
+    if (values.lang !== 'th' && values.lang !== 'en') throw new Error('--lang must be followed by th or en')
+    return {...values, demoLang: values.lang} as const
+  } catch (error) {
+    process.stderr.write(`${(error as Error).message}\nThe demo's options are --lang th|en and --from-source.\n`)
+    process.exit(2)
+  }
+}
+
 async function start(): Promise<void> {
-  const {lang: demoLang = 'th'} = options
-  if (demoLang !== 'th' && demoLang !== 'en') throw new ConfigError(['--lang must be followed by th or en'])
+  const {demoLang} = options
   const input = loadEnvironment()
   const {DATABASE_URL: _own, SECRET_FILE: _secret, MIGRATION_DATABASE_URL: _owner, PROCESSES: _many, ...others} = input
   const configIn = (folder: string) =>

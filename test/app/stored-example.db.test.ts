@@ -1,6 +1,6 @@
 import {spawn} from 'node:child_process'
 import {once} from 'node:events'
-import {mkdirSync, readFileSync, writeFileSync} from 'node:fs'
+import {mkdirSync, readdirSync, readFileSync, writeFileSync} from 'node:fs'
 import {Agent} from 'node:http'
 import {dirname, join} from 'node:path'
 import {createInterface} from 'node:readline'
@@ -126,4 +126,14 @@ onceOf(test)('the demo leaves a database alone that it did not make', async (t) 
   const demo = startProgram(t, ['src/demo.ts'], {DATA_DIR})
   t.deepEqual(await Promise.race([demo.ended, demo.firstLine]), [1, null])
   t.is(readFileSync(file, 'utf8'), 'office')
+})
+
+onceOf(test)('the demo names a wrong option, exits with 2 and writes nothing', async (t) => {
+  const DATA_DIR = tempFolder(t)
+  for (const args of [['--port=80'], ['--lang', 'fr'], ['en']]) {
+    const demo = startProgram(t, ['src/demo.ts', ...args], {DATA_DIR})
+    t.deepEqual(await Promise.race([demo.ended, demo.firstLine]), [2, null])
+    t.regex(await demo.errors, new RegExp(`^.*${args[0]?.split('=')[0]}\\b`))
+  }
+  t.deepEqual(readdirSync(DATA_DIR), [])
 })
