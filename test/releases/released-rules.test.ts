@@ -1,16 +1,11 @@
-// The facts and rule files of every release keep working. "Changing a released rule" in docs/developing/rules.md says
+// The rule files of every release, and an office's own rules over their facts, keep working. "Changing a released rule" in docs/developing/rules.md says
 // what to do when one of these tests fails.
 
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {translator} from '#core'
-import {type Rule, type RuleFile, type RuleTestCase, ruleSchema} from '#core/rules'
-import {
-  computeRuleConditionsFingerprint,
-  requireCatalogueRule,
-  runEvaluateRuleCommand,
-  runRuleCases,
-} from '#core/rules/engine'
+import {type Rule, type RuleFile, ruleSchema} from '#core/rules'
+import {computeRuleConditionsFingerprint, requireCatalogueRule, runRuleCases} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {equivalentRuleFingerprints, supersededConditionFingerprints} from '#core/rules/engine/released-rules.ts'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
@@ -18,7 +13,6 @@ import {applyRuleChanges, hashBuiltInRule, toRuleChangeProblems} from '#modules/
 import {latestNumericParameters} from '#modules/compliance/change/change.fields.ts'
 import type {RuleEdit} from '#modules/compliance/change/change.ts'
 import {formatRuleProblem, parseUploadedRule} from '#modules/compliance/change/rule-files.ts'
-import {changedReleasedRuleOutcomes} from '../support/releases/corrected-outcomes.ts'
 import {releasedFormats} from '../support/releases/released-formats.ts'
 import {listNamesUsableInRules, loadReleasedRules} from '../support/releases/released-rules.ts'
 import {toUpload} from '../support/services/uploads.ts'
@@ -46,9 +40,6 @@ const firstEdition = (id: string) => editions.find(({file}) => file.id === id)!
 const fingerprintsOf = ({subject, versions}: RuleFile) =>
   versions.map((version) => computeRuleConditionsFingerprint(subject, version))
 
-const evaluateFacts = async (rule: string, facts: unknown, asOf = today) =>
-  (await runEvaluateRuleCommand(shipped, {rule, asOf, facts}, ({key, values}) => translate(key, values))).output
-
 const importFiles = (...contents: unknown[]) =>
   parseUploadedRule(
     shipped,
@@ -74,48 +65,18 @@ function applyEdits(ruleId: string, ...edits: RuleEdit[]) {
 
 const failedCases = async (rule: Rule) => (await runRuleCases({...shipped, rules: new Map([[rule.id, rule]])})).failed
 
-/**
- * Evaluates a rule's test case as the `rules eval` command does, and describes how the result differs from the expected
- * result. The description is empty if they match.
- */
-async function differenceFrom(
-  rule: string,
-  {asOf, facts, expect, missed, dueOn, nextOn}: RuleTestCase,
-): Promise<string> {
-  const answer = await evaluateFacts(rule, facts, asOf)
-  if ('error' in answer) return answer.error
-  const actual = {missed: false, ...answer}
-  return Object.entries({outcome: expect, missed, dueOn, nextOn})
-    .filter(([name, value]) => value !== undefined && value !== Reflect.get(actual, name))
-    .map(([name, value]) => `${name} ${value} → ${Reflect.get(actual, name)}`)
-    .join(', ')
-}
-
-test('every released rule test case still gets its released outcome, except for the listed corrections', async (t) => {
-  const all = editions.flatMap(({file, cases}) => cases.map((ruleCase) => ({rule: file.id, ruleCase})))
-  const found = new Set<string>()
-  for (const {rule, ruleCase} of distinct(all, (item) => item)) {
-    const difference = await differenceFrom(rule, ruleCase)
-    if (difference) found.add(`${rule} | ${ruleCase.name} | ${difference}`)
+test('an office’s own rule with the conditions of any released rule still opens and passes its test cases', async (t) => {
+  const failures = []
+  for (const {file, cases} of distinct(
+    releases.flatMap(({rules}) => rules),
+    ({file, cases}) => [file, cases],
+  )) {
+    const id = `${file.id}-own`
+    const {rule, problems} = applyEdits(id, {kind: 'import', file: {...ruleSchema.parse(file), id}, cases})
+    failures.push(...(rule ? await failedCases(rule) : problems).map((failure) => `${id} ${JSON.stringify(failure)}`))
   }
-  const listed = changedReleasedRuleOutcomes.flatMap(({rule, cases}) =>
-    cases.map((parts) => [rule, ...parts].join(' | ')),
-  )
-  t.deepEqual([...found].sort(), listed.sort())
+  t.deepEqual(failures, [])
   t.is(releases[2]?.rules.flatMap(({cases}) => cases).length, 1257)
-})
-
-test('rule inputs in an older release’s format are still validated and evaluated, and inputs in the current format take precedence', async (t) => {
-  const former = {independenceConfirmedOn: '2026-10-15'}
-  t.like(await evaluateFacts(independence, former), {outcome: 'met', dueOn: null, nextOn: '2027-10-15'})
-  for (const facts of [{independenceConfirmedOn: '2569-10-15'}, {...former, typo: 1}, {...former, doneOn: null}, null])
-    t.true('error' in (await evaluateFacts(independence, facts)), JSON.stringify(facts))
-  const action = 'internal-auditors/agreed-action-on-time'
-  const closedLate = {dueOn: '2026-12-31', closedOn: '2027-01-05'}
-  t.like(await evaluateFacts(action, closedLate), {outcome: 'breached'})
-  t.like(await evaluateFacts(action, {...closedLate, completedOn: '2026-12-31', completionVerified: true}), {
-    outcome: 'met',
-  })
 })
 
 test('every record type, input field, coded value and term that released compliance rules could refer to is still declared', (t) => {

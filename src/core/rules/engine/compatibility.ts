@@ -1,19 +1,8 @@
-// Backward compatibility for compliance rules: accepts input data and rule files in the formats of earlier Mukda
-// releases. `released-rules.ts` lists those formats.
-import {
-  CatalogueError,
-  type CatalogueProblem,
-  createProblemReporter,
-  isLegalBasisUnconfirmed,
-  type Rule,
-  type RuleFile,
-  type Subject,
-} from '#core/rules'
-import type {Catalogue} from './catalogue.ts'
+// Upgrades a rule file that an office exported or imported under an earlier release. `released-rules.ts` lists the
+// conditions that those releases shipped.
+import {isLegalBasisUnconfirmed, type RuleFile} from '#core/rules'
 import {computeJsonFingerprint} from './fingerprint.ts'
-import {isObject} from './read-reference.ts'
-import {buildRuleVersion, parseRuleVersionLogic} from './read-version.ts'
-import {type LegacyRuleFormat, legacyFormatsByRule, supersededConditionFingerprints} from './released-rules.ts'
+import {supersededConditionFingerprints} from './released-rules.ts'
 
 type FileVersion = RuleFile['versions'][number]
 
@@ -66,34 +55,4 @@ function upgradeVersion(shipped: RuleFile, {citation}: RuleFile, old: FileVersio
     parameters: {...current.parameters, ...Object.fromEntries(retained.map((name) => [name, old.parameters[name]!]))},
     settings: numbers.filter(isSetting),
   }
-}
-
-/**
- * If `facts` is in the format of an earlier release, returns the rule with that release's conditions. Otherwise returns
- * the rule unchanged. Old input cannot be converted instead, because it lacks information. For example, it says when a
- * yearly duty was last done but not for which year, so a 'met' result would become 'due'.
- */
-export function adaptRuleToInputFormat({subjects}: Catalogue, rule: Rule, facts: unknown): Rule {
-  const isGiven = (name: string) => isObject(facts) && facts[name] !== undefined
-  for (const former of legacyFormatsByRule[rule.id] ?? []) {
-    const subject = subjects.get(former.subject)
-    if (!subject || former.replacedBy.some(isGiven)) continue
-    if ((former.recognisedBy ?? Object.keys(subject.facts)).some(isGiven)) return withConditions(rule, subject, former)
-  }
-  return rule
-}
-
-/**
- * Returns a copy of the rule with the subject and conditions of an earlier release.
- * @throws CatalogueError if the conditions name a fact or parameter that no longer exists
- */
-function withConditions(rule: Rule, subject: Subject, {conditions}: LegacyRuleFormat): Rule {
-  const problems: CatalogueProblem[] = []
-  const versions = rule.file.versions.map(({from, to, parameters, settings}) => {
-    const version = {from, to, parameters, settings, ...conditions}
-    const meaning = parseRuleVersionLogic(version, 'formerFacts', subject, createProblemReporter(rule.id, problems))
-    if (!meaning) throw new CatalogueError(problems)
-    return buildRuleVersion({...rule.file, subject: subject.name}, version, meaning)
-  })
-  return {...rule, subject, versions: versions.toSorted((one, other) => (one.from < other.from ? -1 : 1))}
 }

@@ -7,7 +7,6 @@ import {type Message, Refusal} from '#lib'
 import {buildDefaultHolidayCalendar, type Day} from '#thai'
 import {type RuleCasesResult, runRuleCases} from './cases.ts'
 import type {Catalogue} from './catalogue.ts'
-import {adaptRuleToInputFormat} from './compatibility.ts'
 import {evaluateRule, requireCatalogueRule} from './evaluate.ts'
 import {isBreachWithoutLegalViolation} from './missed.ts'
 import {isObject} from './read-reference.ts'
@@ -99,17 +98,16 @@ async function evaluateEntry(
   const {rule, asOf, facts} = element
   if (typeof rule !== 'string') return {rule: null, error: formatMessage({key: 'rules.input.noRule'})}
   try {
-    const applicable = adaptRuleToInputFormat(catalogue, requireCatalogueRule(catalogue, rule), facts)
-    const rules = new Map([[rule, applicable]])
-    const evaluation = await evaluateRule({...catalogue, rules}, rule, {
+    const shipped = requireCatalogueRule(catalogue, rule)
+    const evaluation = await evaluateRule(catalogue, rule, {
       asOf: asOf as Day,
       facts,
       calendar: buildDefaultHolidayCalendar(),
     })
-    const isLate = breachState(applicable, evaluation, {facts: facts as Facts, asOf: asOf as Day}) === 'late'
+    const isLate = breachState(shipped, evaluation, {facts: facts as Facts, asOf: asOf as Day}) === 'late'
     return {
       ...evaluation,
-      ...(isBreachWithoutLegalViolation(applicable, evaluation) && {missed: true}),
+      ...(isBreachWithoutLegalViolation(shipped, evaluation) && {missed: true}),
       ...(isLate && {late: true}),
     }
   } catch (error) {
