@@ -2,13 +2,9 @@
 
 import {type Deps, listEnabledModules, type Module} from '#core'
 import {isFormerOfficial} from '#services/accounts'
-import {buildSignatureBriefing, decisionsPath} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {buildTaskQueue, collectAvailableTasks, listIncompleteSetupChecklists} from '#services/tasks'
-import {type Ctx, listNavEntries, show, translatorFor, wantsJson} from '#web'
-import {buildLegacyHomeFields} from './home-json.ts'
-import {buildLegacyHomeCards} from './home-json-cards.ts'
-import {buildLegacyQueue} from './home-json-queue.ts'
+import {type Ctx, listNavEntries, show, translatorFor} from '#web'
 import {recordFromPaperForms} from './paper-forms.ts'
 import {buildHomeShortcuts} from './shortcuts.ts'
 import {cacheNavCounts} from './task-counts.ts'
@@ -33,7 +29,7 @@ const isNewOffice = async ({db, clock}: Deps): Promise<boolean> =>
 
 async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
-  const {tasks, incomplete} = await collectAvailableTasks(deps, caller, wantsJson(ctx))
+  const {tasks, incomplete} = await collectAvailableTasks(deps, caller)
   const entries = listNavEntries(deps, caller)
   const reader = {actor: caller.actor, today: deps.clock.today(), lang, t: translatorFor(ctx)}
   const hasLeft = isFormerOfficial(caller.ability)
@@ -50,28 +46,13 @@ async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const isNarrowed = counted !== null || data.group !== null
   const shortcuts = isNarrowed ? [] : buildHomeShortcuts(caller, tasks, reader.t)
-  const page = {
+  cacheNavCounts(ctx, deps, data)
+  show(ctx, deps, 'home', {
     ...todayPage(data, reader),
-    ...(hasLeft && {lost: reader.t('home.hasLeft')}),
     hasLeft,
     shortcuts: shortcuts.filter(({href}) => !isInMenu(href, entries)),
     firstSteps: isNarrowed ? [] : firstSteps,
     hasYearCalendar: !hasLeft && listEnabledModules(deps, caller).some(({name}) => name === 'duties'),
     incomplete,
-  }
-  if (!wantsJson(ctx)) {
-    cacheNavCounts(ctx, deps, data)
-    return show(ctx, deps, 'home', page)
-  }
-  const [toSign = null] = tasks.some(({href}) => href === decisionsPath)
-    ? await buildSignatureBriefing(deps, caller)
-    : []
-  const cards = buildLegacyHomeCards({tasks, toSign, entries, firstSteps}, reader)
-  show(ctx, deps, 'home', {
-    ...page,
-    shortcuts,
-    ...buildLegacyQueue(data, reader),
-    ...cards,
-    ...(await buildLegacyHomeFields(ctx, deps, tasks)),
   })
 }

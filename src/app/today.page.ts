@@ -31,9 +31,9 @@ const icons: Record<TaskQueueSection, string> = {
   later: 'clock',
 }
 
-export type TodayPageContext = {actor: Actor; today: Day; lang: Lang; t: Translate}
+type TodayPageContext = {actor: Actor; today: Day; lang: Lang; t: Translate}
 
-export type TodayData = {
+type TodayData = {
   tasks: readonly Task[]
   /** The result of `buildTaskQueue` for `tasks`. */
   queue: readonly QueuedTask[]
@@ -52,7 +52,7 @@ export type TodayData = {
   group?: string | null
 }
 
-export const formatDateWithWeekday = (day: Day, lang: Lang, t: Translate): string =>
+const formatDateWithWeekday = (day: Day, lang: Lang, t: Translate): string =>
   t('home.date', {weekday: t(`setting.weekday.${weekdayOf(day)}`), day: formatDay(day, lang, 'long')})
 
 /** Says when a task is due, or for how long it has waited. */
@@ -77,15 +77,15 @@ const groupKeyOf = (task: QueuedTask): string =>
   [task.heading, groupLabelOf(task).key, ...Object.values(groupLabelOf(task).values ?? {})].join(' ')
 
 /** Returns the queue, or the part of it that the user has asked for. */
-export const selectQueuedTasks = ({queue, entries, openSteps, counted, group}: TodayData): QueuedTask[] =>
+const selectQueuedTasks = ({queue, entries, openSteps, counted, group}: TodayData): QueuedTask[] =>
   queue.filter((task) => {
     if (group) return groupKeyOf(task) === group
     if (counted) return task.isCounted && findTaskNavEntry(task.href, entries) === counted
     return task.count !== undefined || task.dueOn || !openSteps.includes(task.href)
   })
 
-/** Returns the functions that turn tasks into rows. */
-export function createRowBuilder({entries, counted, group}: TodayData, reader: TodayPageContext) {
+/** Returns the function that turns tasks into rows. */
+function createRowBuilder({entries, counted, group}: TodayData, reader: TodayPageContext) {
   const {t} = reader
   const text = ({key, values}: Message) => t(key, values)
   /** Returns the name of a task's record, or the label of its navigation entry if it names no record. */
@@ -99,7 +99,6 @@ export function createRowBuilder({entries, counted, group}: TodayData, reader: T
     return [count > 1 && t('home.count', {count}), recordOf(task)].filter(Boolean).join(' · ')
   }
   const rowOf = (task: QueuedTask) => ({
-    section: task.section,
     icon: icons[task.heading === 'soon' && task.section === 'overdue' ? 'soon' : task.section],
     label: text(task.verb ?? task.label),
     note: noteOf(task),
@@ -108,10 +107,10 @@ export function createRowBuilder({entries, counted, group}: TodayData, reader: T
   })
   /**
    * Builds rows, grouping the tasks with the same key. A group has the position and date of its first task, and unfolds
-   * to show its tasks. A group of more than `maxItems` links to a page of its own instead.
+   * to show its tasks. A group of more than `maxTaskItems` links to a page of its own instead.
    */
-  const groupedRowsOf = (queued: readonly QueuedTask[], keyOf = groupKeyOf, maxItems = maxTaskItems) => {
-    const groups = [...Map.groupBy(queued, keyOf).values()]
+  return (queued: readonly QueuedTask[]) => {
+    const groups = [...Map.groupBy(queued, groupKeyOf).values()]
     const groupOf = new Map(groups.flatMap((alike) => alike.map((task) => [task, alike])))
     return queued.flatMap((task) => {
       const alike = groupOf.get(task) ?? []
@@ -120,12 +119,11 @@ export function createRowBuilder({entries, counted, group}: TodayData, reader: T
       if (task !== alike[0]) return []
       const note = t('home.shared', {count: countTaskRecords(alike), first: recordOf(task)})
       const shared = {...rowOf(task), label: text(groupLabelOf(task)), note}
-      return alike.length > maxItems
+      return alike.length > maxTaskItems
         ? [{...shared, href: withQuery('/', {group: groupKeyOf(task)}), items: []}]
         : [{...shared, items: alike.map(rowOf)}]
     })
   }
-  return {rowOf, groupedRowsOf, groupLabel: (task: Task) => text(groupLabelOf(task))}
 }
 
 /** Sorts by the date that the row shows. What is in progress comes first, and what has no date comes last. */
@@ -146,10 +144,9 @@ const isNote = (task: Task) =>
     : task.isReminder || (!isTaskPending(task) && task.count === undefined && !task.dueOn)
 
 /** Lists the tasks that are links below the queue. */
-export const selectNotes = ({tasks, counted, group}: TodayData): Task[] =>
-  counted || group ? [] : tasks.filter(isNote)
+const selectNotes = ({tasks, counted, group}: TodayData): Task[] => (counted || group ? [] : tasks.filter(isNote))
 
-export const toFootLink = ({label, about, href}: Task, t: Translate) => ({
+const toFootLink = ({label, about, href}: Task, t: Translate) => ({
   label: [label, about].flatMap((part) => (part ? t(part.key, part.values) : [])).join(' · '),
   href,
 })
@@ -157,7 +154,7 @@ export const toFootLink = ({label, about, href}: Task, t: Translate) => ({
 export function todayPage(data: TodayData, reader: TodayPageContext) {
   const {entries, counted, group} = data
   const {actor, today, lang, t} = reader
-  const {groupedRowsOf} = createRowBuilder(data, reader)
+  const groupedRowsOf = createRowBuilder(data, reader)
   const queued = selectQueuedTasks(data).sort(compareByDate)
   const isNarrowed = Boolean(counted || group)
   const hasCloserWork = queued.some(({heading}) => heading !== 'later')

@@ -116,7 +116,6 @@ export {
   listNavEntries,
   type NavCounts,
   type NavEntry,
-  navigationGroupIcons,
 } from './rendering/navigation.ts'
 export {type Crumb, type Page, redirectAfterChange, show, translatorFor, wantsJson} from './rendering/page.ts'
 export {getPageViewerContext, type PageViewerContext, type PageViewerContextWithActor} from './rendering/reader.ts'

@@ -1,11 +1,16 @@
 // Tests the menu, shortcuts, search and lists with the accounts of the example province.
 import test from 'ava'
+import {buildHomeShortcuts} from '#app/shortcuts.ts'
+import {translator} from '#core'
 import {demoPeople} from '#example/people.ts'
+import {collectTasks} from '#services/tasks'
 import {serve} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {downloadWorkbookAsCsv} from '../support/modules/integrity/traces.ts'
+import {unescapeTemplateHtml} from '../support/pages/html.ts'
 import {signedInClient} from '../support/people.ts'
 import {buildSearchUrl, searchResultUrls} from '../support/services/search.ts'
+import {loadCallerOfClient} from '../support/services/tasks.ts'
 
 test('an inbox that is empty for the user is left out of the menu', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
@@ -25,13 +30,15 @@ test('an inbox that is empty for the user is left out of the menu', async (t) =>
   }
 })
 
-test('every account has three shortcuts', async (t) => {
+test('every account has three shortcuts, each on Today or in the menu', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   for (const account of [...demoPeople.map(({account}) => account), 'works-head', 'health-head', 'disaster-head']) {
     const client = await signedInClient(deps, nobody, account)
-    const {shortcuts} = (await client.getJson('/')).json()
-    t.is(shortcuts.length, 3, account)
+    const caller = await loadCallerOfClient(deps, client)
+    const shortcuts = buildHomeShortcuts(caller, await collectTasks(deps, caller), translator('th'))
+    const page = unescapeTemplateHtml((await client.get('/')).text)
+    t.is(shortcuts.filter(({href}) => page.includes(`href="${href}"`)).length, 3, account)
   }
 })
 

@@ -13,6 +13,7 @@ import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson} from '../support/people.ts'
 import {readOpenAlertTexts} from '../support/services/alerts.ts'
 import {setUpEmptyInstallation, yasothonSetupInput} from '../support/services/new-office.ts'
+import {listOpenSetupSteps} from '../support/services/tasks.ts'
 
 const without = (...off: string[]) => ({modules: yasothonSetupInput.modules.filter((name) => !off.includes(name))})
 const hrefsOn = async (client: Client) =>
@@ -35,7 +36,7 @@ test('the initial setup form saves the province, letter prefix, districts and la
   t.deepEqual(await readSetting(deps.db, 'centre.places', testDay), ['เมืองยโสธร ในเมือง ตาดทอง', 'กุดชุม'])
   const province = (await findRootUnitId(deps.db)) ?? ''
   t.is(await nextOrderNumber(deps.db, province, 2570), 121)
-  const next = (await admin.getJson('/')).json().awaits.map(({href}: {href: string}) => href)
+  const next = await listOpenSetupSteps(admin).then((steps) => steps.map(({href}) => href))
   t.false(next.includes('/start'))
   t.true(next.includes('/start/units'))
 

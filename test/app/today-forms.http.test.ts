@@ -2,9 +2,7 @@ import test from 'ava'
 import {serve} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
-import {findTodayTaskLinkingTo} from '../support/services/tasks.ts'
-
-type Row = {href: string; items?: Row[]}
+import {findTodayTaskLinkingTo, listTodayRows} from '../support/services/tasks.ts'
 
 /** For each account, URLs that rows of the Today page must link to. `ID` stands for the ID of a record. */
 const expected = {
@@ -19,11 +17,8 @@ test('a task on the Today page links to the form for its record', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   async function addressesOf(account: string): Promise<string[]> {
-    const {queue, later} = (await (await signedInClient(deps, nobody, account)).getJson('/')).json()
-    const rows: Row[] = [...queue, ...(later?.rows ?? [])]
-    return rows
-      .flatMap((row) => (row.items?.length ? row.items : row))
-      .map(({href}) => href.replace(/[0-9A-Z]{26}/g, 'ID'))
+    const rows = await listTodayRows(await signedInClient(deps, nobody, account))
+    return rows.map(({href}) => href.replace(/[0-9A-Z]{26}/g, 'ID'))
   }
   for (const [account, addresses] of Object.entries(expected)) {
     const opened = await addressesOf(account)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {buildLegacyQueue} from '#app/home-json-queue.ts'
+import {todayPage} from '#app/today.page.ts'
 import {anonymousActor, translator} from '#core'
 import {buildTaskQueue} from '#services/tasks'
 
@@ -10,10 +10,10 @@ function rowSizes(sharedFields: object): number[] {
     ...sharedFields,
   }))
   const reader = {actor: anonymousActor, today: '2027-10-05', lang: 'en', t: translator('en')} as const
-  return buildLegacyQueue(
+  return todayPage(
     {tasks, queue: buildTaskQueue(tasks, reader.today), entries: [], openSteps: [], counted: null},
     reader,
-  ).queue.map(({items}) => items.length)
+  ).headings.flatMap(({rows}) => rows.map(({items}) => items.length))
 }
 
 test('tasks with different labels share a row only if they have the same group label', (t) => {

@@ -4,20 +4,14 @@ import type {Module} from '#core'
 import {roles} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {getRoleScopeKind} from '#services/accounts'
-import {
-  allUsersAudience,
-  audienceWithPermission,
-  defineFigureSource,
-  defineTaskSource,
-  type Task,
-} from '#services/tasks'
+import {audienceWithPermission, defineTaskSource, type Task} from '#services/tasks'
 import {listPage, type NavEntry, redirectAfterChange, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson, signedInClient} from '../support/people.ts'
 import {disablePermissionReplay} from '../support/permissions/replay.ts'
-import {taskSourceForAllUsers} from '../support/services/tasks.ts'
+import {listTodayRows, taskSourceForAllUsers} from '../support/services/tasks.ts'
 
 const label = {key: 'layout.today'}
 const count = (href: string, more: Partial<Task> = {}): Task => ({label, count: 1, href, ...more})
@@ -66,30 +60,32 @@ function railOf(html: string): string[] {
 const countAt = (html: string, href: string) =>
   new RegExp(`class="rail-count" href="/\\?counted(?:=|&#x3D;)${href}"[^>]*>(\\d+)`).exec(html)?.[1]
 
-test('the JSON groups the tasks of all modules into `first` (longest overdue first), `queues` and `coming`', async (t) => {
-  const counts = [count('/queue'), count('/late-61', {dueOn: '2026-11-15'}), count('/breach', {tone: 'breached'})]
-  const tasks = [task('/ahead', '2027-01-18'), task('/today', '2027-01-15'), task('/late-2', '2027-01-13')]
+test('Today sorts the tasks of all modules by date, and says how late each one is', async (t) => {
+  const counts = [count('/queue'), count('/late-61', {dueOn: '2026-11-15'})]
+  const tasks = [task('/today', '2027-01-15'), task('/late-2', '2027-01-13')]
   const {client} = await opened(
     t,
     {name: 'one', tasks: taskSourceForAllUsers(async () => tasks)},
     {name: 'two', tasks: taskSourceForAllUsers(async () => counts)},
   )
-  const {first, queues, coming} = (await client.getJson('/')).json()
-  t.deepEqual(hrefs(first), ['/late-61', '/late-2', '/today'])
   t.deepEqual(
-    first.rows.map(({when}: {when: string}) => when),
-    ['เกินกำหนด 61 วัน', 'เกินกำหนด 2 วัน', 'ครบกำหนดวันนี้'],
+    (await listTodayRows(client)).map(({href, when}) => [href, when]),
+    [
+      ['/late-61', 'เกินกำหนด 61 วัน'],
+      ['/late-2', 'เกินกำหนด 2 วัน'],
+      ['/today', 'ครบกำหนดวันนี้'],
+      ['/queue', null],
+    ],
   )
-  t.deepEqual(hrefs(queues), ['/breach', '/queue'])
-  t.deepEqual(hrefs(coming), ['/ahead'])
 })
 
 type Row = {href: string; note: string; when: string | null; items: Row[]}
 
 async function queueOf(t: ExecutionContext, tasks: Task[]) {
   const {client} = await opened(t, {name: 'one', tasks: taskSourceForAllUsers(async () => tasks)})
-  const {queue, later, footLinks} = (await client.getJson('/?lang=en')).json()
-  return {rows: queue as Row[], later, footLinks, html: (await client.get('/')).text}
+  const {headings, footLinks} = (await client.getJson('/?lang=en')).json()
+  const rows: Row[] = headings.flatMap((heading: Heading) => heading.rows)
+  return {rows, footLinks, html: (await client.get('/')).text}
 }
 
 const named = (href: string, more: Partial<Task> = {}): Task => ({
@@ -113,7 +109,7 @@ test('Today has four headings, each sorted by date, and folds the last', async (
     named('/day-8', {dueOn: '2027-01-23'}),
   ]
   const {client} = await opened(t, {name: 'one', tasks: taskSourceForAllUsers(async () => tasks)})
-  const {headings, greeting} = (await client.getJson('/')).json()
+  const {headings} = (await client.getJson('/')).json()
   t.deepEqual(
     headings.map((heading: Heading) => [heading.id, heading.isFolded, hrefs(heading)]),
     [
@@ -126,7 +122,6 @@ test('Today has four headings, each sorted by date, and folds the last', async (
   const {text} = await client.get('/')
   t.regex(text, /id="waiting".*\/reply.*id="overdue".*id="soon".*<details[^>]* id="later".*\/day-8/s)
   t.is(headings[2].label, 'ภายใน 7 วัน หรือไม่มีวันครบกำหนด')
-  t.false(text.includes(greeting))
   tasks.splice(0, tasks.length - 1)
   t.like((await client.getJson('/')).json().headings, [{id: 'later', isFolded: false}])
 })
@@ -152,39 +147,27 @@ test('a count in the menu leaves out later work, good practice and a second task
   t.is(countAt((await client.get('/')).text, '/a/list'), '1')
 })
 
-test('Today has no link that repeats a menu entry, and reads the sources of figures only for its JSON', async (t) => {
-  let reads = 0
-  const figures = defineFigureSource(allUsersAudience, async () => [count('/figure', {count: ++reads, tone: 'info'})])
+test('Today has no link that repeats a menu entry', async (t) => {
   const notes = taskSourceForAllUsers(async () => [named('/a/list', {kind: 'note'}), named('/a/own', {kind: 'note'})])
-  const {client} = await opened(t, moduleWith({nav: [entry('/a/list', 'audit')], tasks: [figures, ...notes]}))
+  const {client} = await opened(t, moduleWith({nav: [entry('/a/list', 'audit')], tasks: notes}))
   const main = /<main.*/s.exec((await client.get('/')).text)?.[0] ?? ''
-  t.deepEqual([main.includes('"/a/own"'), main.includes('"/a/list"'), reads], [true, false, 0])
-  t.deepEqual(hrefs((await client.getJson('/')).json().figures), ['/figure'])
+  t.deepEqual([main.includes('"/a/own"'), main.includes('"/a/list"')], [true, false])
 })
 
-test('the Today queue is ordered: signatures, requests, overdue work, the next meeting, then work that is due soon', async (t) => {
-  const {rows} = await queueOf(t, [
-    named('/soon', {dueOn: '2027-02-14'}),
-    named('/undated'),
-    named('/second-meeting', {kind: 'meeting', tone: 'neutral', dueOn: '2027-02-12'}),
-    named('/meeting', {kind: 'meeting', tone: 'neutral', dueOn: '2027-02-10'}),
-    named('/late', {dueOn: '2027-01-14', form: '/late/form'}),
-    named('/request', {kind: 'request'}),
-    named('/sign', {kind: 'signature'}),
-  ])
-  t.deepEqual(hrefs({rows}), ['/sign', '/request', '/late/form', '/meeting', '/undated', '/second-meeting', '/soon'])
-  t.regex(rows.at(-1)?.when ?? '', /^due 14 Feb.* (2027|2570)/)
+test('a row of Today opens the task’s form, and shows a due date that lies ahead', async (t) => {
+  const {rows} = await queueOf(t, [named('/soon', {dueOn: '2027-02-14', form: '/soon/form'})])
+  t.deepEqual(hrefs({rows}), ['/soon/form'])
+  t.regex(rows[0]?.when ?? '', /^due 14 Feb.* (2027|2570)/)
 })
 
-test('Today omits statistics and permanent tasks, and collapses work that is due in more than 30 days', async (t) => {
-  const {rows, later, footLinks, html} = await queueOf(t, [
+test('Today omits counts that ask for nothing and permanent tasks, and shows a note as a link', async (t) => {
+  const {rows, footLinks, html} = await queueOf(t, [
     named('/work'),
     named('/figure', {count: 9, tone: 'info'}),
     named('/standing', {kind: 'standing'}),
-    named('/later', {dueOn: '2027-02-15'}),
     named('/note', {tone: 'neutral'}),
   ])
-  t.deepEqual([hrefs({rows}), hrefs(later), hrefs({rows: footLinks})], [['/work'], ['/later'], ['/note']])
+  t.deepEqual([hrefs({rows}), hrefs({rows: footLinks})], [['/work'], ['/note']])
   t.notRegex(html, /\/figure|\/standing/)
 })
 
@@ -195,12 +178,6 @@ test('the Today page shows a task with two records as two rows, and a task with 
     rows.map((row) => (row.items.length > 0 ? hrefs({rows: row.items}) : row.href)),
     ['/a', '/b', ['/c', '/d', '/e']],
   )
-})
-
-test('the next meeting is among the first seven rows, however much is overdue', async (t) => {
-  const late = Array.from({length: 12}, (_, at) => named(`/late/${at}`, {dueOn: '2027-01-01'}))
-  const {rows} = await queueOf(t, [...late, named('/meeting', {kind: 'meeting', dueOn: '2027-06-01'})])
-  t.is(hrefs({rows}).indexOf('/meeting'), 6)
 })
 
 test('a count in the menu links to exactly the tasks that it counts, and an empty inbox is hidden', async (t) => {
@@ -217,9 +194,8 @@ test('a count in the menu links to exactly the tasks that it counts, and an empt
   )
   const {text} = await client.get('/')
   t.deepEqual([railOf(text), countAt(text, '/a/list')], [['/', '/a/list'], '4'])
-  const {queue, later} = (await client.getJson('/?counted=/a/list')).json()
-  t.deepEqual([hrefs({rows: queue}), later], [['/a/list/1', '/a/list?x'], null])
-  t.is((await client.getJson('/?counted=/unknown')).json().queue.length, 3)
+  t.deepEqual(hrefs({rows: await listTodayRows(client, '/?counted=/a/list')}), ['/a/list/1', '/a/list?x'])
+  t.is((await listTodayRows(client, '/?counted=/unknown')).length, 4)
   t.true(railOf((await client.get('/a/empty')).text).includes('/a/empty'))
 })
 
@@ -246,15 +222,6 @@ test('finishing a task offers the next task of the same type, and an unrelated c
   t.is(await offerAfter('/a/any'), '/a/second')
   t.is(await offerAfter('/a/any'), '/urgent')
   t.notRegex((await client.get('/a/saved')).text, /next-task/)
-})
-
-test('the Today page does not duplicate tasks with their summary count, and puts tasks after the fifth in a collapsed section', async (t) => {
-  const tasks = Array.from({length: 7}, (_, at) => task(`/late/${at}`, `2027-01-0${at + 1}`))
-  const counts = [count('/counted', {notice: 'none', count: 7})]
-  const {client} = await opened(t, {name: 'one', tasks: taskSourceForAllUsers(async () => [...tasks, ...counts])})
-  const {first, queues} = (await client.getJson('/')).json()
-  t.deepEqual([first.rows.length, first.moreCount, queues.rows], [5, 2, []])
-  t.regex((await client.get('/')).text, /href="\/late\/6"/)
 })
 
 test('the menu lists all of the user’s entries in group order, and marks the current entry', async (t) => {
@@ -328,13 +295,12 @@ test('a task source is not called for a user who lacks its permission', async (t
 test('Today lists the documents awaiting the governor’s signature by title, but hides a secret document’s title', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const {toSign, queues} = (await (await signedInClient(deps, nobody, 'governor')).getJson('/')).json()
-  const names = toSign.rows.map((row: {label: string}) => row.label)
-  t.is(names.length, toSign.count)
-  t.true(names.some((name: string) => name.startsWith('ขออนุมัติออกคำสั่ง')))
-  t.true(names.some((name: string) => name.startsWith('เรื่องลับ')))
-  t.false(hrefs(queues).includes('/decisions'))
-  t.is((await (await signedInClient(deps, nobody, 'official')).getJson('/')).json().toSign, null)
+  const toSign = async (account: string) =>
+    (await listTodayRows(await signedInClient(deps, nobody, account))).filter(({href}) => href.startsWith('/decisions'))
+  const notes = (await toSign('governor')).map(({note}) => note)
+  t.true(notes.some((note) => note.startsWith('ขออนุมัติออกคำสั่ง')))
+  t.true(notes.some((note) => note.startsWith('เรื่องลับ')))
+  t.deepEqual(await toSign('official'), [])
 })
 
 test('every shortcut, queue row and record-from-paper link opens for the user to whom it is shown', async (t) => {
@@ -345,11 +311,11 @@ test('every shortcut, queue row and record-from-paper link opens for the user to
   const papers = new Map<string, string[]>()
   for (const {account} of demoPeople) {
     const client = await signedInClient(deps, nobody, account)
-    const {shortcuts, queue, later} = (await client.getJson('/')).json()
+    const {shortcuts} = (await client.getJson('/')).json()
     const list = await client.getJson('/decisions/paper')
     const {waiting = [], forms = []} = list.status === 200 ? list.json().otherPapers : {}
     papers.set(account, hrefs({rows: [...waiting, ...forms]}))
-    const rows = [shortcuts, queue, queue.flatMap(({items}: Row) => items), later?.rows ?? [], waiting, forms].flat()
+    const rows = [shortcuts, await listTodayRows(client), waiting, forms].flat()
     for (const href of new Set(hrefs({rows}))) {
       const first = await client.get(href)
       // The start page of quality assessment redirects an external assessor, and a result redirects to its form.
@@ -416,14 +382,4 @@ test('a committee member’s first shortcut links to the next meeting, and an ag
     (await (await signedInClient(deps, client, account)).getJson(path)).json()
   t.regex((await read('member', '/')).shortcuts[0].href, /^\/meetings\/\w{26}$/)
   t.is((await read('unit-contact', '/audits')).upcoming, 'ยังไม่มีหนังสือแจ้งการตรวจสอบครั้งต่อไป')
-})
-
-test('the JSON keeps a link that repeats the menu, and counts a late start beside its row', async (t) => {
-  const start = {...task('/a/audit', '2027-01-15'), verb: {key: 'myWork.step.begins'}}
-  const tasks = taskSourceForAllUsers(async () => [named('/a/list', {tone: 'neutral'}), start])
-  const {client} = await opened(t, moduleWith({nav: [entry('/a/list', 'audit')], tasks}))
-  const {footLinks, awaits} = (await client.getJson('/?lang=en')).json()
-  t.like(footLinks, [{href: '/a/list'}])
-  t.like(awaits, [{href: '/a/audit', note: '1 item'}])
-  t.is((await client.get('/')).text.split('href="/a/list"').length, 2)
 })

@@ -230,7 +230,7 @@ test('there is only one Task type, modules supply tasks through one hook, and on
         ?.split('\n}')[0]
         ?.match(/(?<=^ {4})\w+/gm) ?? [],
   )
-  t.deepEqual(hooks.sort(), ['discreet', 'firstPage', 'firstSteps', 'tasks'])
+  t.deepEqual(hooks.sort(), ['discreet', 'firstSteps', 'tasks'])
   t.is(having(/interface Module \{[^}]*\b(Task\[\]|TaskLoader|TaskSource)/), 'src/services/tasks/source.ts')
   t.is(having(/\b(type|interface) (Tiles?|ToDo)\b/), '')
   t.is(list([...paths].filter((path) => path.endsWith('tiles.ts'))), '')

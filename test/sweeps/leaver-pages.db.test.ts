@@ -44,7 +44,6 @@ for (const account of ['official', 'secretary'])
       .executeTakeFirstOrThrow()
     await (await setUpDepartures(t, {deps}, nobody)).leave(officialId ?? '', '1/1/2570')
     const leaver = await signedInClient(deps, nobody, account)
-    t.is((await leaver.getJson('/')).json().lost, thai('home.hasLeft'))
     const today = (await leaver.get('/')).text
     t.true(today.includes(thai('home.hasLeft')), 'Today says so, whatever is in the queue')
     t.false(today.includes(thai('leave.task.balance')) || today.includes(thai('home.yearCalendar')))

@@ -49,7 +49,7 @@ export const setupSteps = async (ability: Ability, deps: Deps): Promise<SetupChe
 })
 
 /**
- * Returns the incomplete setup steps as tasks, for API clients and reminders. Account steps are omitted until units
+ * Returns the incomplete setup steps as tasks, for notifications. Account steps are omitted until units
  * exist, because a role needs a unit.
  */
 export const setupTasks: TaskLoader = async (deps, {ability}) => {

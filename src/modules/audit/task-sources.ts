@@ -2,17 +2,16 @@ import {
   audienceWithPermission,
   combineTaskAudiences,
   defineDeadlineSource,
-  defineFigureSource,
   defineTaskSource,
   type TaskSource,
 } from '#services/tasks'
 import {reviewTasks} from './fieldwork/paper/review.tasks.ts'
 import {documentRequestDeadlines} from './fieldwork/request/document-request.tasks.ts'
 import {agencyConfirmationTasks} from './follow-up/auditee/tasks.ts'
-import {findingDecisionTasks, findingFigures} from './follow-up/finding/board/board.tasks.ts'
+import {findingDecisionTasks} from './follow-up/finding/board/board.tasks.ts'
 import {findingSteps} from './follow-up/finding/step/step.tasks.ts'
 import {tortWork} from './follow-up/tort/tort.tasks.ts'
-import {scheduleTaskSources} from './planning/schedule/schedule.tasks.ts'
+import {lateStartTasks} from './planning/schedule/schedule.tasks.ts'
 import {procedureWork, reportDeadlines} from './tasks/engagement-deadlines.ts'
 import {defineOpenWorkSources} from './tasks/open-work.ts'
 import {scheduledDates} from './tasks/scheduled-dates.ts'
@@ -32,8 +31,7 @@ export const taskSources: TaskSource[] = [
   defineTaskSource(audienceWithPermission('follow-up', 'Finding'), findingDecisionTasks),
   defineTaskSource(audienceWithPermission('review', 'Engagement'), reviewTasks),
   defineDeadlineSource(audienceWithPermission('lead', 'Engagement'), unopenedAudits),
-  ...scheduleTaskSources,
+  lateStartTasks,
   ...defineOpenWorkSources(auditors, scheduledDates),
   defineTaskSource(auditors, auditorTasks),
-  defineFigureSource(audienceWithPermission('inspect', 'Finding'), findingFigures),
 ]

@@ -3,7 +3,6 @@ import {
   audienceWithPermission,
   combineTaskAudiences,
   defineDeadlineSource,
-  defineFigureSource,
   defineTaskSource,
   type TaskSource,
 } from '#services/tasks'
@@ -19,7 +18,7 @@ import {loadFormerMemberNoticeTasks} from './meeting/leaver.mail.ts'
 import {meetingTasks} from './meeting/meeting.tasks.ts'
 import {minutesReviewTasks, pendingAdoptionTasks, unansweredRemarkTasks} from './minutes/minutes.tasks.ts'
 import {loadPendingAgendaOfferTasks, proposalOutcomeTasks} from './offer/offer.panel.ts'
-import {oversightFigures, unreportedVisitTasks} from './oversight/oversight.tasks.ts'
+import {unreportedVisitTasks} from './oversight/oversight.tasks.ts'
 import {proceedingsTasks} from './proceedings/proceedings.tasks.ts'
 import {loadAgendaQuestionTasks} from './question/question.tasks.ts'
 import {loadResolutionOrderTasks} from './register/citation.ts'
@@ -41,7 +40,6 @@ export const taskSources: TaskSource[] = [
   defineTaskSource(audienceWithPermission('edit', 'Committee'), committeeTasks),
   defineTaskSource(audienceWithPermission('edit', 'Resolution'), orphanedResolutionTasks),
   defineTaskSource(audienceWithPermission('edit', 'OversightProject'), unreportedVisitTasks),
-  defineFigureSource(audienceWithPermission('read', 'OversightProject'), oversightFigures),
   defineTaskSource(
     combineTaskAudiences(audienceWithPermission('edit', 'AgendaItem'), audienceWithPermission('answer', 'Meeting')),
     loadAgendaQuestionTasks,

@@ -4,7 +4,7 @@ import type {Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {createExportJob} from '#services/exports'
 import {scheduleJob} from '#services/jobs'
-import {allUsersAudience, defineDeadlineSource, defineFigureSource, defineTaskSource} from '#services/tasks'
+import {allUsersAudience, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import type {Day} from '#thai'
 import {abilities, exportResultsJob} from './abilities.ts'
 import {compliancePaths} from './addresses.ts'
@@ -40,7 +40,7 @@ import {
 import {loadRuleParametersAndEvaluator} from './number-in-force.ts'
 import {resultsPanel} from './panel.ts'
 import {records} from './records.ts'
-import {assignedResultTasks, resultFigures, undatedBreachTasks} from './result.tasks.ts'
+import {assignedResultTasks, undatedBreachTasks} from './result.tasks.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
 import {statementDocumentType} from './statement/edition.ts'
@@ -130,7 +130,6 @@ export const compliance: Module = {
     defineDeadlineSource(allUsersAudience, ruleDeadlines),
     defineTaskSource(({actor}) => hasRoleBeyondSingleRecord(actor), undatedBreachTasks),
     defineTaskSource(({actor}) => hasRoleBeyondSingleRecord(actor), beforeRecordsTasks),
-    defineFigureSource(({actor}) => hasRoleBeyondSingleRecord(actor), resultFigures),
     defineTaskSource(
       ({ability}) => canListExceptions(ability),
       (deps, {ability}) => loadRuleExceptionTasks(deps, ability),

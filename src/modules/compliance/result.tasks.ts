@@ -26,12 +26,7 @@ import {sumResultCounts} from './result-counts.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultItem, buildResultViewContext, formatBreachTitle} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
-import {
-  countOpenProblems,
-  countVisibleUrgentResults,
-  listOpenBreaches,
-  subtractRepeatedRounds,
-} from './urgent-counts.store.ts'
+import {countVisibleUrgentResults, listOpenBreaches} from './urgent-counts.store.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 export async function loadTaskViewContext(deps: Deps, {actor, ability}: CallerWithAccount) {
@@ -64,8 +59,8 @@ async function breachItems(
   })
 }
 
-const resultsPath = (outcome: 'breached' | 'missed' | 'undecided', filter: [string, string][] = []) =>
-  withQuery(compliancePaths.results, [...outcomeFilterParams(outcome), ...filter])
+const undatedResultsPath = (outcome: 'breached' | 'missed') =>
+  withQuery(compliancePaths.results, [...outcomeFilterParams(outcome), ['progress', 'undated']])
 
 /** Lists the breaches that have no deadline. A breach with a deadline is a task of its owner, in `deadline/`. */
 export const undatedBreachTasks: TaskLoader = async (deps, caller) => {
@@ -76,28 +71,12 @@ export const undatedBreachTasks: TaskLoader = async (deps, caller) => {
   const tasks = (['breached', 'missed'] as const).map(async (name) => {
     const missed = name === 'missed' ? 'yes' : 'no'
     const count = sumResultCounts(counts, {outcome: 'breached', missed})
-    return buildSummaryTask(`compliance.tile.${name}`, count, resultsPath(name, [['progress', 'undated']]), {
+    return buildSummaryTask(`compliance.tile.${name}`, count, undatedResultsPath(name), {
       ...(name === 'missed' ? {tone: 'due', isGoodPractice: true} : {tone: 'breached'}),
       ...(await loadTaskItems(count, () => breachItems(deps, caller, counts, missed))),
     })
   })
   return (await Promise.all(tasks)).flat()
-}
-
-/** Counts the open results. The number of breaches is given even if it is zero. */
-export const resultFigures: TaskLoader = async (deps, {actor, ability}) => {
-  if (!hasRoleBeyondSingleRecord(actor) || !canSeeAnyResults(deps.modules, ability)) return []
-  const open = await countOpenProblems(deps.db, deps, ability)
-  const {counts, filter} = await subtractRepeatedRounds(deps.db, deps, ability, open, 'open')
-  const count = sumResultCounts(counts, {outcome: 'breached', missed: 'no'})
-  const missed = sumResultCounts(counts, {missed: 'yes'})
-  const undecided = sumResultCounts(counts, {outcome: 'undecided'})
-  const label = {key: 'compliance.tile.breachedFigure'}
-  return [
-    {label, count, href: resultsPath('breached', filter), tone: count > 0 ? 'info' : 'neutral'},
-    ...buildSummaryTask('compliance.tile.missedFigure', missed, resultsPath('missed', filter), {tone: 'info'}),
-    ...buildSummaryTask('compliance.tile.undecided', undecided, resultsPath('undecided'), {tone: 'neutral'}),
-  ]
 }
 
 /**

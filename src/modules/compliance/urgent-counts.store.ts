@@ -1,6 +1,6 @@
 // Counts the breached, undecided and due results. They are a small part of all results, and an index on their urgency
 // leads to them, so these counts do not read the results that were met in earlier years.
-import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
+import {type Ability, cached, type Reader, rawQuery, SqlCondition} from '#core'
 import type {Outcome} from '#core/rules'
 import type {RuleCatalogueDeps} from './catalogue.ts'
 import {loadCachedResultCounts} from './current-counts.store.ts'
@@ -112,29 +112,6 @@ export async function countResultsNeedingAction(
   const finished = await countVisibleUrgentResults(db, deps, ability, finishedBreaches)
   const open = subtractHidden({counts, filter: []}, {counts: finished, filter: openOnlyFilter})
   return subtractRepeatedRounds(db, deps, ability, open, 'open')
-}
-
-const hasFinishedBreach = cached(async (db, visible: SqlCondition) => {
-  const query = `select 1 as found from rule_result${forceIndexHint(db, 'rule_result_by_urgency')}
-    where ${breachNeedsNoActionSql} and ${visible.text} limit 1`
-  return (await rawQuery(db, query, visible.values)).length > 0
-})
-
-/** Counts the breached and undecided results that the user may see and that need action. */
-export async function countOpenProblems(
-  db: Reader,
-  deps: RuleCatalogueDeps,
-  ability: Ability,
-): Promise<LinkedResultCounts> {
-  const outcomes = ['breached', 'undecided'] as const
-  const hasFinished = await hasFinishedBreach(
-    db,
-    await buildVisibleUrgentCondition(db, deps, ability, finishedBreaches),
-  )
-  return {
-    counts: await countVisibleUrgentResults(db, deps, ability, {outcomes, progress: 'open'}),
-    filter: hasFinished ? openOnlyFilter : [],
-  }
 }
 
 /**

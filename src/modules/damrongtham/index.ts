@@ -4,13 +4,7 @@
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
-import {
-  audienceWithPermission,
-  combineTaskAudiences,
-  defineDeadlineSource,
-  defineFigureSource,
-  defineTaskSource,
-} from '#services/tasks'
+import {audienceWithPermission, combineTaskAudiences, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import {complaintExclusionAbilities, loadBarredRecordIds} from './concern/abilities.ts'
 import {backfillMatterAccessBars, propagateMatterAccessBars} from './concern/propagate-bars.ts'
 import {matterReadersHealthCheck} from './concern/readers.ts'
@@ -30,7 +24,7 @@ import {visitRecords} from './field/visit.store.ts'
 import {createDocketToMatterListener} from './handover/listener.ts'
 import {centreDelegableDocuments} from './letters/delegable.ts'
 import * as link from './link/index.ts'
-import {referralAnswerDeadlines, referralFigures, referralTasks} from './link/tasks.ts'
+import {referralAnswerDeadlines, referralTasks} from './link/tasks.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {centreHomePath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
@@ -148,7 +142,6 @@ export const damrongtham: Module = {
   discreet: true,
   healthChecks: {matters: matterReadersHealthCheck},
   tasks: [
-    defineFigureSource(audienceWithPermission('open', 'Link'), referralFigures),
     defineDeadlineSource(audienceWithPermission('edit', 'Matter'), counterDeadlines),
     defineTaskSource(audienceWithPermission('edit', 'Matter'), undatedCounterTasks),
     defineDeadlineSource(

@@ -4,7 +4,6 @@
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {allUsersAudience, audienceWithPermission, defineDeadlineSource, defineTaskSource} from '#services/tasks'
-import {calendarPanel} from './calendar/calendar.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsAutoCompletionRules} from './ethics/completions.ts'
@@ -68,7 +67,6 @@ export const duties: Module = {
     defineTaskSource(audienceWithPermission('answer', 'EthicsQuestion'), ethicsAdviceTasks),
     ...openness.tasks,
   ],
-  firstPage: calendarPanel,
   panels: async (deps, caller, of, lang) =>
     of.subject === 'Official' ? conductBreachPanel(deps, caller, of, lang) : [],
   livePages: {

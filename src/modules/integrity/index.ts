@@ -6,7 +6,7 @@ import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {allOfficialsAudience, audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {loadIntegrityActorLinks} from './actor-links.ts'
-import {docketDeadlineFigures, docketDeadlines, undatedDocketTasks} from './clock/tasks.ts'
+import {docketDeadlines, undatedDocketTasks} from './clock/tasks.ts'
 import {findComplainantByReceiptHash, listIdentityRevealReviewTasks} from './complainant/complainant.store.ts'
 import {canAccessSomeDocket} from './docket/access.store.ts'
 import {docketRecords, hasUnmanagedOrWithdrawnDockets} from './docket/docket.store.ts'
@@ -127,7 +127,6 @@ export const integrity: Module = {
     {concerns: audienceWithPermission('assign', 'Docket'), read: listIdentityRevealReviewTasks},
     docketDeadlines,
     undatedDocketTasks,
-    docketDeadlineFigures,
     giftDeadlines,
     undatedGiftTasks,
     postChangeDeadlines,

@@ -6,7 +6,7 @@ import {createExportJob} from '#services/exports'
 import {allOfficialsAudience, audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {loadPerformanceActorLinks} from './actor-links.store.ts'
-import {agreementDeadlines, overdueReportFigure, reportDeadlines} from './agreement/agreement.deadlines.ts'
+import {agreementDeadlines, reportDeadlines} from './agreement/agreement.deadlines.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
 import {agreementTasks} from './agreement/agreement.tasks.ts'
@@ -129,7 +129,6 @@ export const performance: Module = {
   tasks: [
     agreementDeadlines,
     reportDeadlines,
-    overdueReportFigure,
     defineTaskSource(
       combineTaskAudiences(audienceWithPermission('read', 'Agreement'), allOfficialsAudience),
       agreementTasks,

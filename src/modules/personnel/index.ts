@@ -200,7 +200,6 @@ export {
 export {administrationLevels} from './position/position.ts'
 export {levelsByPositionType, positionTypes, rankedPositionLevels} from './position/position-level.ts'
 export {
-  findCallerAgencyName,
   findSuccessorUnit,
   findUnitByName,
   lockProvince,

@@ -2,7 +2,6 @@ import {
   allOfficialsAudience,
   audienceWithPermission,
   combineTaskAudiences,
-  defineFigureSource,
   defineTaskSource,
   type TaskSource,
 } from '#services/tasks'
@@ -21,14 +20,12 @@ import {
   orderNumberingTasks,
   pendingLeaveTasks,
   rejectedLeaveTasks,
-  retirementCountTasks,
   retirementDeadlines,
   unreadHrAnswerTasks,
 } from './tasks.ts'
 
 export const taskSources: TaskSource[] = [
   defineTaskSource(audienceWithPermission('apply', 'Import'), initialImportTasks),
-  defineFigureSource(audienceWithPermission('read', 'Official'), retirementCountTasks),
   retirementDeadlines,
   defineTaskSource(audienceWithPermission('draft', 'Order'), orderNumberingTasks),
   defineTaskSource(audienceWithPermission('draft', 'Order'), heldOrderTasks),

@@ -11,7 +11,7 @@ import {
   summariseAsOneLine,
   type TaskLoader,
 } from '#services/tasks'
-import {fiscalYearOf, fullName} from '#thai'
+import {fullName} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
 import {countUnrenewedContracts} from './contract/contract.store.ts'
 import {contractsPath, getContractRenewalCutoff} from './contract/contract.ts'
@@ -19,7 +19,6 @@ import {listUnreadLeaveRejections} from './leave/leave.store.ts'
 import {leavePath, leavesPath, officialLeavePath} from './leave/leave.ts'
 import {listLeaveAwaitingUser} from './leave/pending.ts'
 import {hasLeavePermission} from './leave/waiting.ts'
-import {resolveOfficialScope} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
 import {officialSubjectDefinition} from './official/rule-subject/rule-subject.ts'
 import {countOrdersAwaitingNumber, listHeldOrders, listOrdersAwaitingNumber} from './order/list/list.store.ts'
@@ -30,18 +29,8 @@ import {
   listPendingCertificateRequests,
   listPendingCorrectionRequests,
 } from './requests.store.ts'
-import {retirementDateRange, retirementsPath} from './retirement/retirement-filter.ts'
-import {countAllRetirements, listUnrecordedRetirements} from './retirement/retirements.store.ts'
-
-const infoCountTask = (key: string, count: number, href: string) =>
-  buildSummaryTask(key, count, href, {tone: 'info', about: {key: `${key}About`}})
-
-export const retirementCountTasks: TaskLoader = async ({db, clock}, {ability}) => {
-  if (resolveOfficialScope(ability, 'read').units?.length === 0) return []
-  const year = fiscalYearOf(clock.today())
-  const count = await countAllRetirements(db, ability, retirementDateRange(year))
-  return infoCountTask('personnel.tile.retiring', count, `${retirementsPath}?to=${year}`)
-}
+import {retirementsPath} from './retirement/retirement-filter.ts'
+import {listUnrecordedRetirements} from './retirement/retirements.store.ts'
 
 const retirementDateRule = {subject: officialSubjectDefinition.name, ruleId: 'civil-service/retirement-date'}
 
@@ -96,7 +85,11 @@ export const missingContractTasks: TaskLoader = async ({db, clock}, {ability}) =
 export const expiringContractTasks: TaskLoader = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const due = await countUnrenewedContracts(db, ability, 'due', getContractRenewalCutoff(clock.today()))
-  return infoCountTask('personnel.tile.contracts', due, contractsPath).map((task) => ({...task, kind: 'note' as const}))
+  return buildSummaryTask('personnel.tile.contracts', due, contractsPath, {
+    about: {key: 'personnel.tile.contractsAbout'},
+    tone: 'info',
+    kind: 'note',
+  })
 }
 
 export const correctionRequestTasks: TaskLoader = async ({db}, {ability}) => {

@@ -11,19 +11,19 @@ import type {QualityAssessmentTable} from './assessment/tables.ts'
 import type {AssessmentCycle} from './cycle/cycle.ts'
 import {loadAssessmentCycle} from './cycle/unit-cycle.ts'
 import {qualityPath} from './quality-tabs.ts'
+import {readCurrentReadinessPercent} from './readiness/current-readiness.ts'
 import type {readinessPage} from './readiness/readiness.page.ts'
-import {readinessTasks} from './readiness/readiness.tasks.ts'
 
 export const loadQualityOverviewCards: NonNullable<Module['overview']> = async (deps, reader, caller) => {
   const [unit] = await listOwnAuditUnits(deps.db, reader.ability, 'read', 'ImprovementAction')
   if (!unit) return []
-  const [cycle, rows, [ready]] = await Promise.all([
+  const [cycle, rows, percent] = await Promise.all([
     loadAssessmentCycle(deps, unit.id),
     listUnitAssessments(deps.db, unit.id),
-    readinessTasks(deps, caller),
+    readCurrentReadinessPercent(deps, caller.ability),
   ])
   const shown = buildAssessmentCycleCard(cycle, rows, reader)
-  const note = ready ? {label: reader.t('overview.cycle.ready', {percent: ready.count ?? 0}), href: qualityPath} : null
+  const note = percent === null ? null : {label: reader.t('overview.cycle.ready', {percent}), href: qualityPath}
   return [{...shown, note: shown.note ?? note}]
 }
 

@@ -2,13 +2,7 @@
 
 import {canSome, hasRole, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {
-  audienceWithPermission,
-  combineTaskAudiences,
-  defineDeadlineSource,
-  defineFigureSource,
-  defineTaskSource,
-} from '#services/tasks'
+import {audienceWithPermission, combineTaskAudiences, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {assessmentApprovalKindName} from './assessment/assessment.ts'
@@ -30,7 +24,6 @@ import {assessorNotes} from './note/assessor-note.store.ts'
 import {programmeRuleSubject, qualityProgrammeRecordKinds} from './programme/quality-programme.rule-subject.ts'
 import {qualityTasks} from './quality.tasks.ts'
 import {qualityPath} from './quality-tabs.ts'
-import {readinessTasks} from './readiness/readiness.tasks.ts'
 
 const auditUnitStaff = audienceWithPermission('improve', 'ImprovementAction')
 
@@ -89,7 +82,6 @@ export const quality: Module = {
       ),
       assessorTasks,
     ),
-    defineFigureSource(audienceWithPermission('read', 'StandardEvidence'), readinessTasks),
   ],
   overview: loadQualityOverviewCards,
 }

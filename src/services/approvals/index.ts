@@ -56,7 +56,6 @@ export {
 } from './decision.store.ts'
 export {
   decisionPath,
-  decisionsPath,
   hashRequestContent,
   isSuccessfulDecisionState,
   loadApprovalKinds,
@@ -70,7 +69,6 @@ export {
   findLinesMissingFromDocument,
   listRequestDifferences,
 } from './differences.ts'
-export {buildSignatureBriefing} from './inbox.briefing.ts'
 export {toDocumentBlocks} from './live-blocks.ts'
 export {
   assessDutyWaiverConflictOfInterest,

@@ -22,7 +22,7 @@ export {sendDueMail} from './send.ts'
 
 const mailTasks: TaskLoader = async (deps, {actor: {accountId}, ability}) => {
   if (!isMailEnabled(deps)) return []
-  const link = (key: string, href: string, tone: TaskTone): Task => ({label: {key}, href, tone, icon: 'mail'})
+  const link = (key: string, href: string, tone: TaskTone): Task => ({label: {key}, href, tone})
   const [own, check] = await Promise.all([
     loadMailAddresses(deps.db, [accountId]),
     canSome(ability, 'read', 'Health') ? checkMailDelivery(deps) : null,

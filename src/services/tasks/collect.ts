@@ -5,8 +5,6 @@ import type {Task} from './task.ts'
 type Options = {
   /** The modules to collect tasks from. Defaults to all enabled modules. */
   modules?: readonly Module[]
-  /** Whether to read the sources of figures too. */
-  withFigures?: boolean
   /** Returns fallback tasks for a source that fails. If omitted, the error is thrown. */
   onError?: (error: unknown) => Task[]
 }
@@ -19,10 +17,8 @@ const hasAccount = (caller: Caller): caller is CallerWithAccount => caller.actor
  */
 export async function collectTasks(deps: Deps, caller: Caller, options: Options = {}): Promise<Task[]> {
   if (!hasAccount(caller)) return []
-  const {modules = listEnabledModules(deps, caller), withFigures = false, onError} = options
-  const sources = modules
-    .flatMap(({tasks = []}) => tasks)
-    .filter(({concerns, isFigure}) => (withFigures || !isFigure) && concerns(caller, deps))
+  const {modules = listEnabledModules(deps, caller), onError} = options
+  const sources = modules.flatMap(({tasks = []}) => tasks).filter(({concerns}) => concerns(caller, deps))
   return (await Promise.all(sources.map(({read}) => read(deps, caller).catch(onError)))).flat()
 }
 
@@ -30,14 +26,9 @@ export async function collectTasks(deps: Deps, caller: Caller, options: Options 
  * Collects tasks for a page. A failing source is logged and sets `incomplete`, so that it does not break the page for
  * everyone.
  */
-export async function collectAvailableTasks(
-  deps: Deps,
-  caller: Caller,
-  withFigures = false,
-): Promise<{tasks: Task[]; incomplete: boolean}> {
+export async function collectAvailableTasks(deps: Deps, caller: Caller): Promise<{tasks: Task[]; incomplete: boolean}> {
   let incomplete = false
   const tasks = await collectTasks(deps, caller, {
-    withFigures,
     onError(err) {
       deps.log.error({err, id: caller.requestId}, 'tasks')
       incomplete = true

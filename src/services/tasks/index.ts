@@ -10,7 +10,6 @@ export {
   type QueuedTask,
   type TaskQueueSection,
   taskHeadings,
-  taskQueueLookaheadDays,
 } from './queue.ts'
 export {
   allOfficialsAudience,
@@ -19,7 +18,6 @@ export {
   type CallerWithAccount,
   combineTaskAudiences,
   type DeadlineList,
-  defineFigureSource,
   defineTaskSource,
   type OverdueSummary,
   type TaskLoader,

@@ -10,12 +10,12 @@ export const taskHeadings = ['waiting', 'overdue', 'soon', 'later'] as const
 const soonDays = 7
 
 /** Work that is due after more days than this is in the section `later`. */
-export const taskQueueLookaheadDays = 30
+const taskQueueLookaheadDays = 30
 
 /** A task without a due date is ranked as if it were due in this many days. */
 const undatedDays = 7
 
-/** The kinds of row, most urgent first. The Today page's JSON has them as `section`. */
+/** The kinds of row, most urgent first. */
 const sections = ['running', 'signature', 'request', 'overdue', 'meeting', 'soon', 'later'] as const
 
 export type TaskQueueSection = (typeof sections)[number]

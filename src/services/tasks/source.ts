@@ -1,7 +1,6 @@
 import {type Action, type Caller, canSome, type Deps, type Subject} from '#core'
 import type {Message} from '#lib'
-import type {Day, Lang} from '#thai'
-import type {Panel} from '#web'
+import type {Day} from '#thai'
 import type {Task} from './task.ts'
 
 export type CallerWithAccount = Caller & {actor: {accountId: string}}
@@ -38,16 +37,9 @@ export type DeadlineList<Row extends Deadline = Deadline> = {
  * A provider of tasks. `concerns` only avoids running `read` for users who cannot have such tasks. It is not a
  * permission check: `read` itself must return nothing for those users.
  */
-export type TaskSource = {concerns: TaskAudience; read: TaskLoader; deadlines?: DeadlineList; isFigure?: true}
+export type TaskSource = {concerns: TaskAudience; read: TaskLoader; deadlines?: DeadlineList}
 
 export const defineTaskSource = (concerns: TaskAudience, read: TaskLoader): TaskSource => ({concerns, read})
-
-/** A source of counts that ask for no action. Only the Today page's JSON has them, so nothing else reads the source. */
-export const defineFigureSource = (concerns: TaskAudience, read: TaskLoader): TaskSource => ({
-  concerns,
-  read,
-  isFigure: true,
-})
 
 export const allUsersAudience: TaskAudience = () => true
 
@@ -67,7 +59,5 @@ declare module '#core' {
     tasks?: TaskSource[]
     /** Hides the details of the module's tasks in notifications, which then say only that something is waiting. */
     discreet?: true
-    /** Loads the module's panels for the JSON version of the home page. Called for every user. */
-    firstPage?(deps: Deps, caller: Caller, lang: Lang): Promise<Panel[]>
   }
 }

@@ -3,7 +3,7 @@ import type {Day} from '#thai'
 
 /**
  * A task's urgency. `due` and `breached` need the user's action. `info` and `neutral` only inform, and a task with such
- * a tone and a `count` is not shown on the Today page.
+ * a tone, a `count` and no `kind` is not shown on the Today page. It only keeps its inbox in the navigation.
  */
 export type TaskTone = 'due' | 'breached' | 'info' | 'neutral'
 
@@ -87,10 +87,7 @@ export type Task = {
    * triggers a notification, but the Today page shows it as a note.
    */
   isReminder?: true
-  /**
-   * The notification category, `other` by default. `none` means that other tasks cover this task, so it is neither
-   * notified nor counted as work.
-   */
+  /** The notification category, `other` by default. A task with `none` is not notified. */
   notice?: 'meeting' | 'decide' | 'returned' | 'asked' | 'none'
   /** Hides the task's label and link in notifications. */
   secret?: boolean
@@ -115,8 +112,6 @@ export type Task = {
    * ahead of all others.
    */
   isNextStep?: boolean
-  /** The icon of a `note` task, in the JSON of the Today page. */
-  icon?: string
 }
 
 /** Returns one summary task for `count` records, or no task if the count is 0. */
@@ -142,6 +137,6 @@ export async function loadTaskItems(count: number, read: () => Promise<TaskItem[
 export const isTaskPending = ({tone = 'due', count}: Task): boolean =>
   (tone === 'due' || tone === 'breached') && count !== 0
 
-/** Returns the tasks that need the user's action, without reminders and tasks covered by other tasks. */
+/** Returns the tasks that need the user's action, without reminders. */
 export const filterActionableTasks = (tasks: readonly Task[]): Task[] =>
-  tasks.filter((task) => isTaskPending(task) && task.notice !== 'none' && !task.isReminder)
+  tasks.filter((task) => isTaskPending(task) && !task.isReminder)

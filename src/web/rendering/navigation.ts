@@ -17,7 +17,7 @@ import type {Lang} from '#thai'
 import {markModelReusable} from './render.ts'
 
 /** The icon of each group in the navigation menu. The order of the keys is the order of the menu. */
-export const navigationGroupIcons = {
+const navigationGroupIcons = {
   work: 'home',
   audit: 'briefcase',
   people: 'people',

@@ -12,11 +12,7 @@ import {type ResultCount, resultNeedsAction} from '#modules/compliance/result.ts
 import {countVisibleResults} from '#modules/compliance/result-counts.store.ts'
 import {listResults} from '#modules/compliance/result-list.store.ts'
 import {countStatementResults} from '#modules/compliance/statement/statement.store.ts'
-import {
-  countOpenProblems,
-  countVisibleUrgentResults,
-  listOpenBreaches,
-} from '#modules/compliance/urgent-counts.store.ts'
+import {countVisibleUrgentResults, listOpenBreaches} from '#modules/compliance/urgent-counts.store.ts'
 import {buildRecordLookupCondition, buildVisibleResultsCondition} from '#modules/compliance/visible-results.store.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {fiscalYearOf} from '#thai'
@@ -56,7 +52,7 @@ test('the shared cached counts match the results that each user may list', async
   const deps = await createSeededTestDeps(t, seedExampleProvince)
   const {db} = deps
   const sizes = new Set<number>()
-  const filterLengths = new Set<number>()
+  const seesFinished = new Set<boolean>()
   for (const {account} of demoPeople) {
     const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
     const listed = await loadCachedResultCounts(db, buildVisibleResultsCondition(db, deps, ability))
@@ -70,18 +66,16 @@ test('the shared cached counts match the results that each user may list', async
       .where(buildVisibleResultsCondition(db, deps, ability))
       .execute()
     const problems = rows.filter(({outcome}) => outcome === 'breached' || outcome === 'undecided')
-    const open = await countOpenProblems(db, deps, ability)
-    t.deepEqual(
-      added(open.counts),
-      added(problems.filter(resultNeedsAction).map((row) => ({...row, count: 1}))),
-      account,
-    )
-    t.is(open.filter.length === 0, problems.every(resultNeedsAction), account)
-    filterLengths.add(open.filter.length)
+    const open = await countVisibleUrgentResults(db, deps, ability, {
+      outcomes: ['breached', 'undecided'],
+      progress: 'open',
+    })
+    t.deepEqual(added(open), added(problems.filter(resultNeedsAction).map((row) => ({...row, count: 1}))), account)
+    seesFinished.add(!problems.every(resultNeedsAction))
     sizes.add(listed.filter(({subject}) => subject === 'official').length)
   }
   t.true(sizes.size > 3, 'their reaches differ')
-  t.is(filterLengths.size, 2, 'only some users see a finished breach')
+  t.is(seesFinished.size, 2, 'only some users see a finished breach')
 })
 
 test('counts of many results leave out the records that a user may not read, and deleted records', async (t) => {
@@ -159,7 +153,7 @@ test('the trend and the list of breaches match the results that each user may se
       [...current.map(({asOf}) => `${asOf} null`), ...ended.map(({asOf, endedOn}) => `${asOf} ${endedOn}`)].sort(),
       account,
     )
-    const {counts} = await countOpenProblems(db, deps, ability)
+    const counts = await countVisibleUrgentResults(db, deps, ability, {outcomes: ['breached'], progress: 'open'})
     for (const missed of ['yes', 'no'] as const) {
       const filter = {outcome: 'breached', missed, progress: 'open'} as const
       const expected = await listResults(db, visible, filter, {from: null, limit: 1000})

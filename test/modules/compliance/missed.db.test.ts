@@ -66,11 +66,9 @@ test('departures from practice are counted and listed separately from breaches',
   t.like(await list(second.href), {total: 1, items: [{record: {label: 'นายห้าเดือน ทดสอบ'}}]})
   t.deepEqual(labels(overview.breaches), ['นายเจ็ดเดือน ทดสอบ'])
   t.like((await list('/compliance/years/2570')).changes[0], {count: 1, lines: [{label: 'นายเจ็ดเดือน ทดสอบ'}]})
-  const {headings, tiles} = await list('/')
+  const {headings} = await list('/')
   const overdue = JSON.stringify(headings.find(({id}: {id: string}) => id === 'overdue'))
   t.regex(overdue, /นายเจ็ดเดือน.*นายห้าเดือน/, 'both deadlines are dated rows')
-  const isMissed = ({href}: {href: string}) => href.includes('missed=yes')
-  t.like(tiles.find(isMissed), {value: '1'})
   for (const path of ['/compliance/years/2570', '/compliance/rules', `/compliance/rules/${probation}`]) {
     const {text} = await hr.get(path)
     t.true(text.includes(missed), path)

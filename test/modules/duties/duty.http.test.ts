@@ -256,7 +256,6 @@ test('an item is a task for its owner, and is listed for the responsible role if
   t.is((await late()).length, 2)
   await hr.postJson(`${duty.address}/owners`, {items: [id], ownerId: head.accountId})
   t.regex((await head.get('/')).text, /ดำเนินการตามรายการ ข.*รายงาน.*href="\/duties\/calendar"/s)
-  t.is((await pageOf(head, '/')).panels[0].model.months.length, 12)
   t.is((await late()).length, 1)
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', head.accountId).execute()
   t.regex((await late())[1], /พ้นหน้าที่/)

@@ -2,22 +2,18 @@ import test from 'ava'
 import {serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
+import {listTodayRows} from '../../support/services/tasks.ts'
 
-type Row = {label: string; note: string; href: string; when?: string}
-
-test('the Today page shows an overdue inquiry as a task to the case manager, and only as a count to the governor', async (t) => {
+test('an overdue inquiry is a task on Today for the case manager, and only a count in the briefing for the governor', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
-  async function cardsOf(account: string) {
-    const page = (await (await signedInClient(deps, nobody, account)).getJson('/')).json()
-    return (card: string, path: string): Row[] =>
-      [...page[card].rows, ...page[card].more].filter(({href}) => href.startsWith(path))
-  }
-  const head = await cardsOf('hr-head')
-  const [late] = head('first', '/integrity/dockets')
+  const head = await listTodayRows(await signedInClient(deps, nobody, 'hr-head'))
+  const late = head.find(({heading, href}) => heading === 'overdue' && href.startsWith('/integrity/dockets'))
   t.like(late, {label: 'ติดตามงานของคณะกรรมการ', when: 'เกินกำหนด 18 วัน'})
-  t.deepEqual([head('queues', '/integrity/clocks'), head('queues', '/integrity/complaints')], [[], []])
-  const governor = await cardsOf('governor')
-  t.deepEqual([governor('first', '/integrity'), governor('queues', '/integrity/clocks')], [[], []])
-  t.is(governor('figures', '/integrity/clocks')[0]?.label, 'รายการที่พ้นกำหนดแล้ว')
+  t.false(head.some(({href}) => /^\/integrity\/(clocks|complaints)/.test(href)))
+  const governor = await signedInClient(deps, nobody, 'governor')
+  t.false(
+    (await listTodayRows(governor)).some(({heading, href}) => heading === 'overdue' && href.startsWith('/integrity')),
+  )
+  t.true((await governor.get('/monday')).text.includes('href="/integrity/clocks"'))
 })

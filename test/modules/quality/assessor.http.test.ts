@@ -15,6 +15,7 @@ import {
   setUpAssessmentWithAssessor,
   setUpUnitUnderAssessment,
 } from '../../support/modules/quality/assessors.ts'
+import {listTodayLabels} from '../../support/services/tasks.ts'
 import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 test('an assessor is registered with a declaration of independence, and only the chief auditor maintains the register', async (t) => {
@@ -103,9 +104,7 @@ test('when an assessor turns out not to be independent during the assessment, th
   const page = await readPageJson(chief, `${assessment}/assessors`)
   t.regex(page.notices[0].title, /พิมพ์ใจ.*กระทบความเป็นอิสระ/)
   t.regex(page.notices[0].text, /ให้ผู้นี้พ้นจากหน้าที่ผู้ประเมิน/)
-  t.true(
-    (await readPageJson(chief, '/')).awaits.some(({label}: {label: string}) => /ความเป็นอิสระของผู้ประเมิน/.test(label)),
-  )
+  t.true((await listTodayLabels(chief.client)).some((label) => /ความเป็นอิสระของผู้ประเมิน/.test(label)))
   const [{href}] = page.notices[0].items
   t.is((await chief.client.post(href, {reason: '', version: '1'})).status, 422)
   await postAndAssertAccepted(t, chief, href, {reason: 'เป็นบุคลากรของจังหวัด', version: '1'})

@@ -15,6 +15,7 @@ import {
   externalAssessmentsUrl,
   setUpStartedPeerAssessment,
 } from '../../support/modules/quality/quality.ts'
+import {listTodayRows} from '../../support/services/tasks.ts'
 
 test('a draft assessment can be sent only when every low score has a recorded gap for the audit unit to answer', async (t) => {
   const {deps, auditor, assessor, assessment} = await setUpStartedPeerAssessment(t)
@@ -222,9 +223,8 @@ test('for a unit never assessed, the five-year deadline counts from its establis
     )
   async function tile() {
     await runComplianceCheck(deps, {full: true})
-    const page = await readPageJson(chief, '/')
-    const isAbout = ({label}: {label: string}) => label === 'จัดให้มีการประเมินคุณภาพจากภายนอก'
-    return ['first', 'coming'].find((card) => page[card].rows.some(isAbout)) ?? null
+    const rows = await listTodayRows(chief.client)
+    return rows.find(({label}) => label === 'จัดให้มีการประเมินคุณภาพจากภายนอก')?.heading ?? null
   }
   await established(null)
   t.is((await readPageJson(chief, '/audit/quality/assessments')).cycle.dueOn, null)
@@ -234,9 +234,9 @@ test('for a unit never assessed, the five-year deadline counts from its establis
   t.is(await tile(), null)
   await established('2023-01-15')
   t.is((await readPageJson(chief, '/audit/quality/assessments')).cycle.tone, 'attention')
-  t.is(await tile(), 'coming')
+  t.is(await tile(), 'later')
   await established('2022-01-14')
-  t.is(await tile(), 'first')
+  t.is(await tile(), 'overdue')
 })
 
 test('the audit unit can add a custom preparation step to an external assessment', async (t) => {

@@ -7,9 +7,7 @@ import {
   submitPracticeForm,
 } from '../../support/modules/quality/assessments.ts'
 import {setUpStartedPeerAssessment} from '../../support/modules/quality/quality.ts'
-
-const awaits = async (who: Parameters<typeof readPageJson>[0]): Promise<string[]> =>
-  (await readPageJson(who, '/')).awaits.map(({label}: {label: string}) => label)
+import {listTodayLabels} from '../../support/services/tasks.ts'
 
 test('an external assessment is drafted, answered and concluded, then reported to the governor and the Comptroller General’s Department', async (t) => {
   const {chief, auditor, governor, assessor, assessment} = await setUpStartedPeerAssessment(t)
@@ -29,7 +27,7 @@ test('an external assessment is drafted, answered and concluded, then reported t
   })
   t.is(early.status, 409, 'the unit was not heard')
   const preparing = /^เตรียมรับการประเมิน/
-  t.true((await awaits(chief)).some((label) => preparing.test(label)))
+  t.true((await listTodayLabels(chief.client)).some((label) => preparing.test(label)))
   t.true((await chief.client.get('/')).text.includes(`${assessment}/steps/`), 'Today opens the form of a step')
   await postAndAssertAccepted(t, assessor, `${assessment}/draft`, {version: '2'})
   t.is((await assessor.client.post(`${assessment}/scores`, {})).status, 409)
@@ -46,10 +44,10 @@ test('an external assessment is drafted, answered and concluded, then reported t
   t.regex((await readPageJson(assessor, `${assessment}/practices/${first}`)).draft, /2/)
   await submitAssessmentConclusion(t, assessor, assessment)
   t.false(
-    (await awaits(chief)).some((label) => preparing.test(label)),
+    (await listTodayLabels(chief.client)).some((label) => preparing.test(label)),
     'nothing is left to prepare',
   )
-  t.true((await awaits(chief)).includes('เสนอผลประเมินคุณภาพต่อผู้ว่าฯ'))
+  t.true((await listTodayLabels(chief.client)).includes('เสนอผลประเมินคุณภาพต่อผู้ว่าฯ'))
   const paper = await postAndAssertAccepted(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
   t.is((await chief.client.get(`${assessment}/letter`)).status, 404, 'the governor comes first')
   await postAndAssertAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)

@@ -14,12 +14,9 @@ import {
   submitAssessmentConclusion,
   submitPracticeForm,
 } from '../../support/modules/quality/assessments.ts'
-import {findTodayTaskLinkingTo} from '../../support/services/tasks.ts'
+import {findTodayTaskLinkingTo, listTodayLabels} from '../../support/services/tasks.ts'
 
 const assessments = '/audit/quality/assessments'
-
-type Awaits = {label: string; href: string}
-const isLike = (one: Awaits) => (other: Awaits) => other.label === one.label && other.href === one.href
 
 test('the audit unit scores itself, states its overall rating, plans improvements, and reports to the governor', async (t) => {
   const {chief, auditor, governor} = await setUpAuditOffice(t)
@@ -34,9 +31,9 @@ test('the audit unit scores itself, states its overall rating, plans improvement
   await submitPracticeForm(t, auditor, own, first, {gap: 'กฎบัตรไม่ได้ทบทวน', remedy: 'ทบทวนกฎบัตรในเดือนกันยายน'})
   t.is((await auditor.client.get(`${own}/conclusion`)).status, 403, 'its head concludes')
   t.regex((await readPageJson(auditor, own)).lead, /รอหัวหน้าหน่วยตรวจสอบภายในสรุปผล/)
-  const toConclude = {label: 'สรุปผลการประเมินตนเอง', href: own}
-  t.true((await readPageJson(chief, '/')).awaits.some(isLike(toConclude)))
-  t.false((await readPageJson(auditor, '/')).awaits.some(isLike(toConclude)))
+  const toConclude = 'สรุปผลการประเมินตนเอง'
+  t.true((await listTodayLabels(chief.client)).includes(toConclude))
+  t.false((await listTodayLabels(auditor.client)).includes(toConclude))
   t.regex(await findTodayTaskLinkingTo(chief.client, `${own}/conclusion`), /ปีงบประมาณ 2570/)
   await submitAssessmentConclusion(t, chief, own)
   t.regex(await findTodayTaskLinkingTo(chief.client, `${own}/proposal`), /ปีงบประมาณ 2570/)
@@ -62,8 +59,8 @@ test('the audit unit scores itself, states its overall rating, plans improvement
   await postAndAssertAccepted(t, governor, `${again}/signature`, acknowledgeDecisionInput)
   t.is((await readPageJson(governor, again)).badge.label, 'รับทราบแล้ว')
   t.is((await readPageJson(governor, own)).badge.label, 'รายงานแล้ว')
-  const unplanned = {label: 'มอบหมายผู้รับผิดชอบข้อปรับปรุงคุณภาพ', href: '/audit/quality/improvements'}
-  t.true((await readPageJson(chief, '/')).awaits.some(isLike(unplanned)))
+  const unplanned = 'มอบหมายผู้รับผิดชอบข้อปรับปรุงคุณภาพ'
+  t.true((await listTodayLabels(chief.client)).includes(unplanned))
   t.regex(await findTodayTaskLinkingTo(chief.client, `${page.actions[0].href}/plan`), /ทบทวนกฎบัตรในเดือนกันยายน/)
   t.like(await readPageJson(chief, own), {actions: [{badge: {label: 'ยังไม่มีผู้รับผิดชอบ'}}]})
   t.regex((await readPageJson(chief, own)).lead, /โปรดระบุผู้รับผิดชอบ/)

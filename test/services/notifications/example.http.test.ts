@@ -1,13 +1,14 @@
 import test from 'ava'
 import {translator} from '#core'
 import {findAccountActor} from '#services/accounts'
-import {collectTasks} from '#services/tasks'
+import {collectTasks, isTaskPending} from '#services/tasks'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {disablePermissionReplay} from '../../support/permissions/replay.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
+import {loadCallerOfClient} from '../../support/services/tasks.ts'
 
 const translate = translator('th')
 
@@ -25,8 +26,7 @@ onceOf(test)(
     t.true(mails.length >= 15, `${mails.length} mails`)
     for (const {id, accountName} of accounts) {
       const client = await signedInClient(deps, nobody, accountName)
-      const {days, awaits} = (await client.getJson('/')).json()
-      const mine: {href: string}[] = [...awaits, ...days.flatMap(({items}: {items: object[]}) => items)]
+      const mine = (await collectTasks(deps, await loadCallerOfClient(deps, client))).filter(isTaskPending)
       const own = mails.filter(({rcpt}) => rcpt === testEmailAddress(id))
       t.is(own.length, mine.length > 0 ? 1 : 0, accountName)
       const lines: {text: string}[] = (await client.getJson('/line')).json().lines

@@ -2,13 +2,14 @@ import test, {type ExecutionContext} from 'ava'
 import {buildAccountActor} from '#services/accounts'
 import {listCalendarEntries} from '#services/calendar/feed.routes.ts'
 import {collectPendingNoticeItems} from '#services/notifications/pending-items.ts'
-import {buildTaskQueue, collectTasks, filterActionableTasks, type Task} from '#services/tasks'
+import {buildTaskQueue, collectTasks, filterActionableTasks} from '#services/tasks'
 import {addDays} from '#thai'
 import {findNavEntry, listNavEntries} from '#web'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {clientForAccountId, signedInClient} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
+import {listOpenSetupSteps, listTodayRows} from '../../support/services/tasks.ts'
 
 async function exampleAccounts(t: ExecutionContext) {
   const deps = await createSeededTestDeps(t, exampleProvince)
@@ -25,7 +26,6 @@ async function exampleAccounts(t: ExecutionContext) {
 
 type Row = {href: string}
 
-const rowsOf = ({rows, more}: {rows: Row[]; more: Row[]}) => [...rows, ...more]
 const hrefs = (rows: Row[]) => rows.map(({href}) => href).sort()
 const total = (all: {count?: number}[]) => all.reduce((sum, {count = 1}) => sum + count, 0)
 
@@ -62,23 +62,27 @@ onceOf(test)(
   async (t) => {
     const {deps, today, people} = await exampleAccounts(t)
     const nobody = await serve(t, deps, {countsTasks: true})
-    const isAhead = ({dueOn, count}: Task) => Boolean(dueOn && dueOn > today && count === undefined)
     let briefed = 0
     for (const {name, caller} of people) {
       const client = await signedInClient(deps, nobody, name)
       const all = await collectTasks(deps, caller)
       const work = filterActionableTasks(all)
-      const waiting = work.filter((task) => !isAhead(task))
 
-      const queued = buildTaskQueue(all, today).filter(({isCounted}) => isCounted)
+      const queue = buildTaskQueue(all, today)
+      const queued = queue.filter(({isCounted}) => isCounted)
       const withEntry = queued.filter(({href}) =>
         findNavEntry(href.replace(/[?#].*/, ''), listNavEntries(deps, caller)),
       )
       t.is(total(navigationCounts((await client.get('/account')).text)), total(withEntry), `navigation of ${name}`)
 
-      const {toSign, first, queues, coming, headings} = (await client.getJson('/')).json()
-      t.deepEqual(hrefs([toSign ?? [], rowsOf(first), rowsOf(queues)].flat()), hrefs(waiting), `Today of ${name}`)
-      t.true(new Set(hrefs(work.filter(isAhead))).isSubsetOf(new Set(hrefs(rowsOf(coming)))), `Today of ${name}`)
+      const {headings} = (await client.getJson('/')).json()
+      const openSteps = hrefs(await listOpenSetupSteps(client))
+      const shown = queue.filter(({href, count, dueOn}) => count !== undefined || dueOn || !openSteps.includes(href))
+      t.deepEqual(
+        hrefs(await listTodayRows(client)),
+        shown.map(({href, form = href}) => form).sort(),
+        `Today of ${name}`,
+      )
 
       const {parts} = (await client.getJson('/monday?lang=en')).json()
       if (parts) {
@@ -113,33 +117,4 @@ onceOf(test)('the keys that identify already notified tasks are the same as in r
   const chief = people.find(({name}) => name === 'chief-auditor')
   const keys = (chief ? await collectPendingNoticeItems(deps, chief.caller) : []).map(({key}) => key)
   for (const released of ['1f36c5dbff024f7d', '007e1bcc54dd74d5']) t.true(keys.includes(released), released)
-})
-
-onceOf(test)('the JSON of Today keeps the released rows that count tasks with rows of their own', async (t) => {
-  const {deps, people} = await exampleAccounts(t)
-  const nobody = await serve(t, deps, {countsTasks: true})
-  const released = {
-    'unit-head': [
-      'Documents to send to the auditors: 1 item',
-      'Findings awaiting a response: 2 items',
-      'Overdue corrective actions: 1 item',
-    ],
-    'health-head': ['Documents to send to the auditors: 1 item', 'Overdue corrective actions: 2 items'],
-    'auditor-2': ['Follow up on overdue findings: 6 items'],
-    'hr-head': ['Follow up on overdue cases: 1 item', 'Screen new complaints: 1 item'],
-  }
-  for (const [account, rows] of Object.entries(released)) {
-    const client = await clientForAccountId(
-      deps,
-      nobody,
-      people.find(({name}) => name === account)?.caller.actor.accountId ?? '',
-    )
-    const awaits: {label: string; note: string}[] = (await client.getJson('/?lang=en')).json().awaits
-    const found = awaits.map(({label, note}) => `${label}: ${note}`)
-    t.deepEqual(
-      rows.filter((row) => !found.includes(row)),
-      [],
-      `${account}: ${found}`,
-    )
-  }
 })

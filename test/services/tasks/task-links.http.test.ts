@@ -15,7 +15,7 @@ const firstPage = 20
  * Checks the page that a task links to. Returns null if the page shows the task, and otherwise a description of the
  * mismatch.
  */
-function faultOf({label, href, count, about}: Task, html: string): string | null {
+function faultOf({href, count, about}: Task, html: string): string | null {
   const page = unescapeTemplateHtml(html)
   const main = page.slice(page.indexOf('<main'))
   const [, anchor] = href.split('#')
@@ -31,8 +31,7 @@ function faultOf({label, href, count, about}: Task, html: string): string | null
     return `does not name ${named}`
   const yearShown = /class="year-shown">\D*(\d{4})/.exec(main)?.[1]
   if (yearShown && fiscalYear && yearShown !== String(fiscalYear)) return `shows ${yearShown}, not ${fiscalYear}`
-  // The readiness count is a percentage, not a number of rows.
-  if (count === undefined || label.key === 'quality.tile.ready') return null
+  if (count === undefined) return null
   const part = anchor ? main.slice(main.indexOf(`id="${anchor}"`)) : main
   // Normally, each link that contains a record ID counts as a row. A fiscal year's page has such links even when its
   // list is empty, so its rows are counted by CSS class instead.

@@ -52,7 +52,7 @@ export const meetingTasks: TaskLoader = async ({db, clock}, {ability, actor}) =>
       hasCalendarEntry: true,
       href: `${meetingPath(row.id)}${needsReply ? '#reply' : isRunning ? '/now?to=item' : ''}`,
       isRunning,
-      ...(needsReply ? {notice: 'meeting', latest, unlisted} : {tone: 'neutral', icon: 'calendar'}),
+      ...(needsReply ? {notice: 'meeting', latest, unlisted} : {tone: 'neutral'}),
     })
   }
   return tasks

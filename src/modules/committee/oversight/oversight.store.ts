@@ -123,17 +123,6 @@ export const oversightRecords: Record<string, RecordKind> = {
 const toNumericCounts = (rows: {committeeId: string; count: number | string | bigint}[]) =>
   rows.map(({committeeId, count}) => ({committeeId, count: Number(count)}))
 
-const countProjects = cachedQuery((db: Reader, {rows, fiscalYear}: {rows: SqlCondition; fiscalYear: number}) =>
-  selectPlannedProjects(db, rows)
-    .select(({fn}) => ['committeeId', fn.countAll<number>().as('count')])
-    .where('fiscalYear', '=', fiscalYear)
-    .groupBy('committeeId'),
-)
-
-/** The number of projects in a fiscal year, by committee. */
-export const countProjectsByCommittee = async (db: Reader, ability: Ability, fiscalYear: number) =>
-  toNumericCounts(await countProjects(db, {rows: readableProjectCondition(ability), fiscalYear}))
-
 const unreportedVisitsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('oversightVisit')

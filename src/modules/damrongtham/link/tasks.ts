@@ -3,7 +3,7 @@ import {type Ability, cached, can, canSome, type Reader} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {formatResultKey} from '#modules/compliance'
 import {buildOverdueByAgencyBriefing} from '#services/briefing'
-import {buildSummaryTask, type DeadlineList, type Task, type TaskLoader} from '#services/tasks'
+import type {DeadlineList, Task, TaskLoader} from '#services/tasks'
 import {compareThaiText, type Day} from '#thai'
 import {loadIdsWithDeadline, markDiscreet} from '../deadline-wording.ts'
 import {referralDeadlineRuleIds} from './clock.ts'
@@ -120,16 +120,4 @@ export const referralAnswerDeadlines: DeadlineList<SentReferral> = {
     const agencies = countByAgency(ability, overdue).map((each) => ({...each, href: overdueReferralsPath}))
     return [buildOverdueByAgencyBriefing('monday.list.links', overdueReferralsPath, agencies)]
   },
-}
-
-export const referralFigures: TaskLoader = async ({db, clock}, {ability}) => {
-  const links = (await listActiveReferrals(db)).filter((link) => can(ability, 'open', referralSubject, link))
-  const figure = (filter: ReferralListFilter, isCounted: (link: ActiveReferral) => boolean) =>
-    buildSummaryTask(`link.tile.${filter}`, links.filter(isCounted).length, referralListPath(filter), {tone: 'info'})
-  return [
-    ...(canSome(ability, 'edit', referralSubject)
-      ? figure('proposed', ({state}) => state === 'proposed')
-      : figure('overdue', (link) => isReferralOverdue(link, clock.today()))),
-    ...figure('sent', ({state}) => state === 'sent'),
-  ]
 }

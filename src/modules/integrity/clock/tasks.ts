@@ -1,13 +1,6 @@
 // The docket tasks on the Today page. Bystanders may see that page, so the tasks show references and steps, never names.
 import type {Caller, Deps} from '#core'
-import {
-  buildSummaryTask,
-  defineDeadlineSource,
-  defineFigureSource,
-  defineTaskSource,
-  summariseAsOneLine,
-  type Task,
-} from '#services/tasks'
+import {buildSummaryTask, defineDeadlineSource, defineTaskSource, summariseAsOneLine, type Task} from '#services/tasks'
 import type {Day} from '#thai'
 import {canAccessSomeDocket} from '../docket/access.store.ts'
 import {complaintsPath, docketPath, newStepPath} from '../docket/docket.ts'
@@ -126,30 +119,5 @@ export const undatedDocketTasks = defineTaskSource(docketReaders, async (deps, c
       about: {key: 'deadline.aboutState', values: {reference, state}},
       href: docketPath(id),
     })),
-  ]
-})
-
-/** Counts the running and the missed deadlines, and the new complaints that have a task of their own. */
-export const docketDeadlineFigures = defineFigureSource(docketReaders, async (deps, caller) => {
-  const today = deps.clock.today()
-  // A user who is only an investigator is not responsible for the office's deadlines.
-  const owed = (await filterReadable(deps, caller, await listDocketObligations(deps))).filter(
-    (each) => each.docket.edit === each.docket.inquire || isUserResponsible(each),
-  )
-  const overdue = owed.filter(({dueOn}) => dueOn < today)
-  const ofOthers = overdue.filter((each) => !isTaskForUser(each, today))
-  const fresh = new Set(
-    owed
-      .filter((each) => each.docket.assign === 1 && each.docket.state === 'received' && isTaskForUser(each, today))
-      .map(({docketId}) => docketId),
-  )
-  return [
-    ...buildSummaryTask('deadline.tile.ownOverdue', overdue.length - ofOthers.length, docketDeadlinesPath, {
-      tone: 'breached',
-      notice: 'none',
-    }),
-    ...buildSummaryTask('deadline.tile.fresh', fresh.size, complaintsPath, {notice: 'none'}),
-    ...buildSummaryTask('deadline.tile.passed', ofOthers.length, docketDeadlinesPath, {tone: 'info'}),
-    ...buildSummaryTask('deadline.tile.running', owed.length - overdue.length, docketDeadlinesPath, {tone: 'neutral'}),
   ]
 })

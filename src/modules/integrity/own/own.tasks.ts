@@ -9,5 +9,5 @@ import {ownCasesPath} from './own.ts'
  */
 export async function ownCaseTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
   if (actor.officialId === null || !(await wasServedAsAccused(db, actor))) return []
-  return [{label: {key: 'dockets.own.title'}, href: ownCasesPath, tone: 'neutral', icon: 'mail'}]
+  return [{label: {key: 'dockets.own.title'}, href: ownCasesPath, tone: 'neutral'}]
 }

@@ -1,14 +1,8 @@
 // The deadlines of agreements: signing them, and reporting on each period.
-import {type Action, type Caller, can, canSome} from '#core'
+import {type Action, type Caller, can} from '#core'
 import {formatResultKey, listRuleDeadlines} from '#modules/compliance'
 import {buildOverdueByAgencyBriefing} from '#services/briefing'
-import {
-  audienceWithPermission,
-  buildSummaryTask,
-  defineDeadlineSource,
-  defineFigureSource,
-  summariseAsOneLine,
-} from '#services/tasks'
+import {audienceWithPermission, defineDeadlineSource, summariseAsOneLine} from '#services/tasks'
 import {dashboardPath} from '../dashboard/year-context.ts'
 import {listOverdueAgreementReports, loadAgreementTitleParts} from '../report/report.store.ts'
 import {agreementReportPath} from '../report/report.ts'
@@ -86,16 +80,3 @@ export const reportDeadlines = defineDeadlineSource(audienceWithPermission('repo
     return [buildOverdueByAgencyBriefing('monday.list.agreements', overdueReportsPath, agencies)]
   },
 })
-
-/** Counts the overdue reports for a user who reads agreements, but submits no report. */
-export const overdueReportFigure = defineFigureSource(
-  ({ability}) => canSome(ability, 'read', agreementSubject),
-  async ({db, clock}, caller) => {
-    if (canSome(caller.ability, 'report', agreementSubject)) return []
-    const overdue = filterPermitted(caller, 'read', await listOverdueAgreementReports(db, clock.today()))
-    const count = overdue.filter(({returnReason}) => returnReason).length
-    const about =
-      count > 0 ? {key: 'agreement.tile.returnedAbout', values: {count}} : {key: 'agreement.tile.reportsAbout'}
-    return buildSummaryTask('agreement.tile.late', overdue.length, overdueReportsPath, {about, tone: 'info'})
-  },
-)

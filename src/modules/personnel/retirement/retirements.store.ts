@@ -2,7 +2,6 @@ import {type RawBuilder, sql} from 'kysely'
 import {
   type Ability,
   cached,
-  cachedQuery,
   preventIndexUse,
   type Reader,
   runQueryWithCache,
@@ -60,20 +59,6 @@ export async function countRetirements(db: Reader, ability: Ability, query: Reti
     selectRetiring(db, ability, query).select(({fn}) => fn.countAll<number>().as('count')),
   )
   return Number(row?.count)
-}
-
-const countWithin = cachedQuery((db: Reader, within: Within) =>
-  leavingWithin(db, within).select(({fn}) => fn.countAll<number>().as('count')),
-)
-
-/** Counts all retirements in a date range that the user may see. It has no filters, so its query is built only once. */
-export async function countAllRetirements(
-  db: Reader,
-  ability: Ability,
-  {from, until}: RetirementDateRange,
-): Promise<number> {
-  const [row] = await countWithin(db, {rows: visibleRetirementDates(ability), from, until})
-  return Number(row?.count ?? 0)
 }
 
 /**

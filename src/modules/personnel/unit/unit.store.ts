@@ -1,9 +1,7 @@
 import {sql} from 'kysely'
 import {
   type Ability,
-  type Caller,
   cachedQuery,
-  type Deps,
   inBatches,
   lockRow,
   type Reader,
@@ -15,7 +13,7 @@ import {
 import {idPattern, newId} from '#lib'
 import type {Day} from '#thai'
 import type {UnitStateTable} from '../tables.ts'
-import {isSubunitWithinOffice, type Unit, type UnitState} from './unit.ts'
+import type {Unit, UnitState} from './unit.ts'
 
 const unitsById = cachedQuery((db: Reader) => db.selectFrom('unit').selectAll().orderBy('id'))
 
@@ -240,24 +238,6 @@ export async function unitNames(db: Reader, ids: string[]): Promise<Map<string, 
 
 export const provinceOfUnit = async (db: Reader, unitId: string): Promise<string> =>
   (await db.selectFrom('unit').select('provinceId').where('id', '=', unitId).executeTakeFirstOrThrow()).provinceId
-
-/**
- * Finds the name of the agency where the user works, from their personnel file or else from their roles if these are
- * all in one agency. Returns null otherwise, and for staff of the Provincial Office.
- */
-export async function findCallerAgencyName({db}: Deps, {actor: {officialId, grants}}: Caller): Promise<string | null> {
-  const unitIds = grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId ? [scopeId] : []))
-  if (officialId === null && unitIds.length === 0) return null
-  const units = db.selectFrom('unit').select(['name', 'kind', 'parentId'])
-  const own = officialId === null ? unitIds : db.selectFrom('official').select('unitId').where('id', '=', officialId)
-  const names = new Set<string | null>()
-  for (let unit of await units.where('id', 'in', own).execute()) {
-    while (isSubunitWithinOffice(unit) && unit.parentId !== null)
-      unit = await units.where('id', '=', unit.parentId).executeTakeFirstOrThrow()
-    names.add(unit.kind === 'agency' || unit.kind === 'district-office' ? unit.name : null)
-  }
-  return names.size === 1 ? ([...names][0] ?? null) : null
-}
 
 export type SuccessorUnit = {id: string; name: string; since: Day | null}
 

@@ -27,7 +27,6 @@ export const assessorTasks: TaskLoader = async ({db, clock}, {ability, actor}) =
           label: {key: `assessor.tile.${awaitsAssessor ? state : 'invited'}`},
           href: assessmentPath(id),
           tone: awaitsAssessor ? ('due' as const) : ('info' as const),
-          icon: 'clipboard',
         }
       })
   if (!canSome(ability, 'edit', assessmentSubject)) return []

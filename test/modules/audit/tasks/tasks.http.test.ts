@@ -1,13 +1,14 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {buildLegacyQueue} from '#app/home-json-queue.ts'
+import {todayPage} from '#app/today.page.ts'
 import {anonymousActor, translator} from '#core'
 import {newId} from '#lib'
+import {listCalendarEntries} from '#services/calendar/feed.routes.ts'
 import {buildTaskQueue} from '#services/tasks'
 import {addDays} from '#thai'
 import {onceOf} from '../../../support/database.ts'
 import type {TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
-import {postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
+import {postAndAssertAccepted} from '../../../support/modules/audit/audit-plans.ts'
 import {
   externalFindingInput,
   readFormVersion,
@@ -16,16 +17,15 @@ import {
 import {insertTestWorkingPaper, writeFixtureInTransaction} from '../../../support/modules/audit/findings.ts'
 import {findingResponseInput, setUpAuditedAgency} from '../../../support/modules/audit/follow-up.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {listTodayRows} from '../../../support/services/tasks.ts'
 
-type Group = {id: string; items: {label: string; note: string | null}[]}
-
-/** Lists the user's home page tasks that match `what`, each as its date group, label and record name. */
+/** Lists the user's home page tasks that match `what`, each as its heading, label and record name. */
 const listed = async (who: TestPersonWithClient, what: RegExp): Promise<string[]> =>
-  (await readPageJson(who, '/')).days.flatMap(({id, items}: Group) =>
-    items.map(({label, note}) => `${id} ${label}: ${note?.split(' · ')[0]}`).filter((line) => what.test(line)),
-  )
+  (await listTodayRows(who.client))
+    .map(({heading, label, note}) => `${heading} ${label}: ${note.split(' · ')[0]}`)
+    .filter((line) => what.test(line))
 
-test('an auditor’s procedures are listed as tasks by due date, today’s first, until their working papers are signed', async (t) => {
+test('an auditor’s procedures are listed as tasks by due date, until their working papers are signed', async (t) => {
   const {deps, auditor, chief, governor, engagementId, engagement} = await setUpAuditedAgency(t)
   const procedure = async (subject: string, dueOn: string | null, more: object = {}) => {
     const row = {id: newId(), engagementId, position: 1, subject, purpose: 'ก', what: 'ก', dueOn, version: 1}
@@ -52,19 +52,23 @@ test('an auditor’s procedures are listed as tasks by due date, today’s first
   })
   t.deepEqual(
     (await listed(auditor, /วิธีการ/)).map((line) => line.replace('ปฏิบัติงานตามวิธีการตรวจสอบ: ', '')),
-    ['today วันนี้', 'overdue ปีก่อน', 'overdue ร่างอยู่', 'on-2027-01-18 วันจันทร์', 'later เดือนหน้า', 'undated ไม่มีวัน'],
+    ['overdue ปีก่อน', 'overdue ร่างอยู่', 'soon วันนี้', 'soon วันจันทร์', 'soon ไม่มีวัน', 'later เดือนหน้า'],
   )
   t.regex((await auditor.client.get('/')).text, /id="overdue".*ปีก่อน.*ร่างอยู่.*วันนี้ · /s)
   t.is((await auditor.client.get('/?lang=en')).status, 200)
-  t.deepEqual((await readPageJson(governor, '/')).days, [])
+  t.deepEqual(await listed(governor, /วิธีการ/), [])
 })
 
-test('an engagement is a task for its lead until it is closed or cancelled', async (t) => {
-  const {auditor, chief, bring} = await setUpAuditedAgency(t)
-  const led = (who: TestPersonWithClient) => listed(who, /ปฏิบัติหน้าที่หัวหน้าคณะ/)
-  t.deepEqual([await led(chief), await led(auditor)], [['undated ปฏิบัติหน้าที่หัวหน้าคณะผู้ตรวจสอบ: ตรวจสอบการเบิกจ่าย'], []])
+test('the day on which an engagement’s responses are due is in its lead’s calendar until it is cancelled', async (t) => {
+  const {deps, auditor, chief, bring, address} = await setUpAuditedAgency(t)
+  const led = async ({caller}: TestPersonWithClient) =>
+    (await listCalendarEntries(deps, caller, {from: '2027-01-20', to: '2027-01-20'})).filter(
+      ({key, href}) => key.startsWith('task-') && href === address,
+    )
+  t.deepEqual(await led(chief), [])
   await bring({state: 'response', responseDueOn: '2027-01-20'})
-  t.regex((await led(chief)).join(), /^on-2027-01-20/)
+  t.like(await led(chief), [{day: '2027-01-20'}])
+  t.deepEqual(await led(auditor), [])
   await bring({state: 'cancelled'})
   t.deepEqual(await led(chief), [])
 })
@@ -102,7 +106,7 @@ test('an auditee’s objection is a task for the team from the unit head’s con
   )
   t.deepEqual(await came(auditor), [])
   await postAndAssertAccepted(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
-  t.regex((await came(auditor)).join(), /^today ตอบข้อโต้แย้ง/)
+  t.regex((await came(auditor)).join(), /^waiting ตอบข้อโต้แย้ง/)
   t.deepEqual(await came(outside), [])
   const reply = `/audit/findings/${id}/reply`
   const input = await deps.db.selectFrom('findingResponse').select('id').executeTakeFirstOrThrow()
@@ -123,11 +127,11 @@ test('a reply owed to an external body is a task for all auditors; a tort case i
     externalFindingInput(agency, {title: 'ถนน', replyDueOn: '15/1/2570'}),
   )
   const replyOrTort = /(ตอบหนังสือ|ละเมิด): ถนน/
-  const untaken = ['today ตอบหนังสือ: ถนน', 'overdue ติดตามความรับผิดทางละเมิด: ถนน']
+  const untaken = ['overdue ติดตามความรับผิดทางละเมิด: ถนน', 'soon ตอบหนังสือ: ถนน']
   for (const who of [auditor, chief]) t.deepEqual(await listed(who, replyOrTort), untaken)
   await postAndAssertAccepted(t, chief, `${finding}/source-reply`, {letter: 'มห 1', sentOn: '15/1/2570', version: '1'})
   await submitTortStep(t, auditor, finding, 'reported', {onDay: '6/11/2569', amount: '100,000'})
-  t.deepEqual(await listed(chief, replyOrTort), untaken.slice(1))
+  t.deepEqual(await listed(chief, replyOrTort), untaken.slice(0, 1))
   await submitTortStep(t, auditor, finding, 'committee', {onDay: '14/1/2570'})
   t.deepEqual(
     [await listed(auditor, replyOrTort), await listed(chief, replyOrTort)],
@@ -143,8 +147,8 @@ onceOf(test)('every task appears on Today exactly once, whatever its due date', 
       const labels = {label: {key: 'layout.today'}, about: {key: 'layout.today'}}
       const tasks = all.map(([dueOn, cameOn], at) => ({...labels, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))
       const found = {tasks, queue: buildTaskQueue(tasks, today), entries: [], openSteps: [], counted: null}
-      const {queue, later} = buildLegacyQueue(found, {actor: anonymousActor, today, lang: 'th', t: translator('th')})
-      const shown = [...queue.flatMap((row) => (row.items.length > 0 ? row.items : [row])), ...(later?.rows ?? [])]
+      const {headings} = todayPage(found, {actor: anonymousActor, today, lang: 'th', t: translator('th')})
+      const shown = headings.flatMap(({rows}) => rows).flatMap((row) => (row.items.length > 0 ? row.items : [row]))
       t.deepEqual(shown.map(({href}) => href).sort(), tasks.map(({href}) => href).sort())
     }),
     {seed: 51, numRuns: 100},

@@ -6,6 +6,7 @@ import {
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../../support/modules/committee/meetings.ts'
+import {listTodayRows} from '../../../support/services/tasks.ts'
 
 const planned = {startsAt: '09.30', place: 'ห้องประชุมแก้วมุกดา', number: ''}
 
@@ -42,7 +43,7 @@ test('a secretary plans a meeting, builds its agenda and invites the members, wh
   const refused = await members[1]?.client.post(`${meeting}/members/${members[1]?.id}/reply`, {answer: 'cannot'})
   t.is(refused?.status, 422, 'without a reason')
   await members[1]?.client.post(`${meeting}/members/${members[1]?.id}/reply`, {answer: 'cannot', reason: 'ติดราชการ'})
-  t.like((await members[1]?.client.getJson('/'))?.json().coming.rows, [{label: 'การประชุมที่ท่านแจ้งว่าไม่เข้าร่วม'}])
+  t.deepEqual(await listTodayRows(members[1]!.client), [], 'a declined meeting leaves Today')
   t.is((await members[1]?.client.post(`${meeting}/members/${chair?.id}/reply`, {answer: 'attends'}))?.status, 403)
   t.is((await secretary.getJson(meeting)).json().members[0].badge.label, 'เข้าประชุม')
   t.is((await chair?.client.get(first))?.status, 200)
@@ -136,7 +137,10 @@ test('postponing a meeting after the invitation issues a new notice, keeps the a
   t.regex(invitation, /ขอเลื่อนการประชุม[\s\S]*25 มกราคม[\s\S]*เนื่องจากประธานติดราชการด่วน จึงขอเลื่อนการประชุมเป็นวันที่ 1 กุมภาพันธ์/)
   t.regex((await member.get(meeting)).text, /เลื่อนจากวันที่[\s\S]*ประธานติดราชการด่วน/, 'and why')
   t.regex((await member.get('/')).text, /ตอบรับการประชุม(?:(?!href=).)*1 ก\.พ\. 2570/s)
-  t.like((await secretary.getJson('/')).json().coming.rows, [{label: 'เข้าประชุม', on: '2027-02-01', href: meeting}])
+  t.like(
+    (await listTodayRows(secretary)).find(({href}) => href === meeting),
+    {label: 'เข้าประชุม', when: 'อีก 17 วัน'},
+  )
 })
 
 test('postponing a meeting to a mistyped year asks for confirmation', async (t) => {

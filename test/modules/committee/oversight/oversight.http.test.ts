@@ -11,6 +11,7 @@ import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../../support/services/form-wording.ts'
+import {listTodayRows} from '../../../support/services/tasks.ts'
 import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const road = {
@@ -194,12 +195,10 @@ test('a project or picture added by mistake can be removed, and the history keep
   t.is((await secretary.get(seen.pictures[0].href)).status, 404)
 })
 
-test('a member’s Today page links to project oversight, and only the secretary gets a task when a site visit finds neglect', async (t) => {
+test('only the secretary gets a task when a site visit finds neglect', async (t) => {
   const {secretary, members, plan, project} = await overseers(t)
   const member = members[2]?.client ?? secretary
-  const waits = async (client: typeof member) =>
-    (await client.getJson('/')).json().awaits.filter(({href}: {href: string}) => href === plan).length
-  t.true((await member.getJson('/')).json().tiles.some(({href}: {href: string}) => href === plan))
+  const waits = async (client: typeof member) => (await listTodayRows(client)).filter(({href}) => href === plan).length
   await postAcceptedForm(t, secretary, `${project}/visits`, {...visit, found: 'neglect'})
   t.deepEqual([await waits(secretary), await waits(member)], [1, 0])
 })
@@ -252,7 +251,7 @@ test('a draft oversight letter can be reworded and printed, and is treated as se
   const [{id, edit, print}] = (await page()).drafts
   const progress = async () => ({
     duty: (await page()).visits[0].duty.outcome,
-    isTask: (await secretary.getJson('/')).json().awaits.some(({href}: {href: string}) => href === plan),
+    isTask: (await listTodayRows(secretary)).some(({href}) => href === plan),
     isReported: (await secretary.get(`${plan}/report`)).text.includes(notice.text),
     isAssigned: (await secretary.get(assignedLetterPath(id))).status === 200,
     answerForm: (await secretary.get(`${edit}/answer`)).status,

@@ -3,6 +3,7 @@ import {newId} from '#lib'
 import {buildPdfUpload} from '../../../support/formats/pdf.ts'
 import {setUpMeetingWithManualClock} from '../../../support/modules/committee/meeting-room.ts'
 import {agendaItemInput} from '../../../support/modules/committee/meetings.ts'
+import {listTodayRows} from '../../../support/services/tasks.ts'
 
 const three = ['หนึ่ง', 'สอง', 'สาม'].map((title) => agendaItemInput({title}))
 
@@ -40,13 +41,14 @@ test('saving discussion notes marks an agenda item as under discussion, and no o
 })
 
 test('an item with a recused member must be opened explicitly, and that member’s live page does not link to it', async (t) => {
-  const {meeting, items, post, read, secretary, members} = await setUpMeetingWithManualClock(t, [
+  const {meeting, items, post, secretary, members} = await setUpMeetingWithManualClock(t, [
     agendaItemInput({parties: 'ปิติ ยินดี'}),
     agendaItemInput(),
   ])
-  t.deepEqual((await read('/')).running, [])
+  const running = async () => (await listTodayRows(secretary)).filter(({when}) => when === 'อยู่ระหว่างดำเนินการ')
+  t.deepEqual(await running(), [])
   await post(`${meeting}/opening`)
-  t.is((await read('/')).running[0].href, `${meeting}/room`)
+  t.like(await running(), [{href: `${meeting}/room`}])
   t.is((await secretary.get(`${items[0]}/resolution`)).status, 409)
   t.is((await secretary.post(`${items[0]}/closing`, {as: 'noted'})).status, 409)
   await post(`${items[0]}/opening`)

@@ -17,6 +17,7 @@ import {findTablesContaining} from '../../../support/modules/privacy/remains.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {callerForTestAccount, createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
+import {listTodayRows} from '../../../support/services/tasks.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial} from '../support.ts'
 
 const retirement = 'civil-service/retirement-date'
@@ -26,19 +27,14 @@ const scan = {field: 'scans', name: 'อนุมัติ.pdf', bytes: sampleFi
 const register = '/compliance/exceptions'
 const statement = '/compliance/years/2570/statement'
 const read = async (who: Client, path: string) => (await who.getJson(path)).json()
-type Row = {href: string; label: string; items?: Row[]}
 
 /**
  * Returns whether the user's Today page has a task for `path`. Ignores the generic rows that list every open breach,
  * assigned or not.
  */
 async function isOnToday(who: Client, path: string): Promise<boolean> {
-  const {queue, later} = (await who.getJson('/')).json()
-  const rows: Row[] = [...queue, ...(later?.rows ?? [])]
   const breaches = ['แก้ไขให้เป็นไปตามเกณฑ์', 'ทบทวนงานที่ไม่เป็นไปตามแนวปฏิบัติ']
-  return rows
-    .flatMap((row) => [row, ...(row.items ?? [])])
-    .some(({href, label}) => href === path && !breaches.includes(label))
+  return (await listTodayRows(who)).some(({href, label}) => href === path && !breaches.includes(label))
 }
 const fromPaper = (who: Client, path: string, more = {}) =>
   who.upload(

@@ -5,7 +5,7 @@ import {decryptPetitionerIdentity} from '#modules/damrongtham/matter/petitioner.
 import {decryptComplainantIdentity} from '#modules/integrity/complainant/complainant.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {buildStepContext, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
-import {addDays} from '#thai'
+import {addDays, formatDay} from '#thai'
 import type {Client} from '../../../support/app.ts'
 import {namedPetitionerInput, setUpPetitionPortals} from '../../../support/modules/damrongtham/petitions.ts'
 import {complaintInput, namedComplainantInput} from '../../../support/modules/integrity/complaints.ts'
@@ -183,8 +183,8 @@ test('the 15-day reply deadline does not restart when HR refers a complaint to t
   const dueOn = addDays(receivedOn, 15)
   t.deepEqual(await answerBy(deps, 'centre-matter'), [{dueOn}])
   t.is((await follow(code)).dueOn, dueOn)
-  for (const page of ['/', `/damrongtham/matters/${(await matters())[0]?.id}`])
-    t.true((await clerk.getJson(page)).text.includes(dueOn), page)
+  t.true((await clerk.getJson(`/damrongtham/matters/${(await matters())[0]?.id}`)).text.includes(dueOn))
+  t.true((await clerk.get('/')).text.includes(`ครบกำหนด ${formatDay(dueOn, 'th', 'short')}`))
 
   await nobody.postJson('/report', {...complaintInput, ...namedComplainantInput, what: 'สอง'})
   deps.clock.today = () => addDays(receivedOn, 12)

@@ -13,7 +13,7 @@ import {buildDefaultHolidayCalendar} from '#thai'
 import type {Client} from '../../../support/app.ts'
 import {countQueries} from '../../../support/databases/queries.ts'
 import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
-import {loadCallerOfClient} from '../../../support/services/tasks.ts'
+import {listTodayRows, loadCallerOfClient} from '../../../support/services/tasks.ts'
 
 type Shown = {name: string; lastDay: string; state: string; reference: string; way: {href: string} | null}
 
@@ -242,19 +242,19 @@ test('My work lists the user’s own case deadlines, identified only by referenc
   const fresh = await docket({receivedOn: '2027-01-14'})
   await bySystem(async (tx) => assignPersonToDocket(tx, await lockDocket(tx, inquiry.id), investigator, 'investigator'))
   const work = async (who: Client): Promise<string[]> =>
-    (await who.getJson('/'))
-      .json()
-      .days.flatMap(({items}: {items: {label: string; href: string}[]}) => items)
-      .flatMap(({label, href}: {label: string; href: string}) =>
-        href.startsWith('/integrity') ? `${label} ${href}` : [],
-      )
+    (await listTodayRows(who)).flatMap(({label, href}) =>
+      href.startsWith('/integrity') ? `${label} ${href.replace(/\/steps\/.*/, '')}` : [],
+    )
   t.like(await work(investigator), {length: 1})
   t.true((await work(investigator))[0]?.endsWith(inquiry.address))
   await inquiry.inquired(true, '2027-01-11')
   t.deepEqual(await work(investigator), [`ประชุมคณะกรรมการครั้งแรก ${inquiry.address}`])
   const owed = [`กลั่นกรองเรื่อง ${fresh.address}`, `ตอบผู้ร้องหรือแจ้งความคืบหน้า ${fresh.address}`]
-  t.deepEqual(await work(head), ['กลั่นกรองเรื่องร้องเรียนใหม่ /integrity/complaints', ...owed])
-  t.deepEqual((await work(officer)).slice(0, 2), owed)
+  t.deepEqual(await work(head), owed)
+  t.deepEqual(
+    (await work(officer)).filter((row) => row.endsWith(fresh.address)),
+    owed,
+  )
   t.deepEqual([...(await work(governor)), ...(await work(accused))], [])
   t.notRegex((await head.get('/')).text, /จำเลย|เรียกรับเงิน/)
 })

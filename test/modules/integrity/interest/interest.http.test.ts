@@ -15,7 +15,7 @@ import {sendWithScan} from '../../../support/modules/performance/paper-rounds.ts
 import {orderHeadingInput, orderLineInput} from '../../../support/modules/personnel/orders.ts'
 import {submitWithReason} from '../../../support/pages/retype.ts'
 import {listStoredFileIds, samplePngUpload} from '../../../support/services/attachments.ts'
-import {findTodayTaskLinkingTo} from '../../../support/services/tasks.ts'
+import {findTodayTaskLinkingTo, listTodayRows} from '../../../support/services/tasks.ts'
 
 const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
 const shares = {nature: 'shares', heldBy: 'spouse', party: 'บริษัท โขงทองก่อสร้าง จำกัด'}
@@ -113,8 +113,7 @@ test('leaving a position with disclosure duties requires only notifying the anti
 test('after an official leaves, the Today page stops asking for their declaration of interests, but still asks HR to notify the anti-corruption commission', async (t) => {
   const {colleague, officer, order} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
-  const declarations = async () =>
-    (await officer.getJson('/')).json().queue.filter(({href}: {href: string}) => /post-changes\/\w+$/.test(href))
+  const declarations = async () => (await listTodayRows(officer)).filter(({href}) => /post-changes\/\w+$/.test(href))
   await order({kind: 'promote'}, orderLineInput(who.officialId, director))
   t.is((await declarations()).length, 1)
   await order({kind: 'resign', effectiveOn: '2027-01-12'}, orderLineInput(who.officialId))

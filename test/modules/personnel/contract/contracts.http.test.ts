@@ -114,17 +114,13 @@ test('the contract list runs the same number of queries however many contracts t
   t.is(await asked(), few)
 })
 
-test('the home page counts the expiring contracts in the user’s units, and updates immediately after each change', async (t) => {
+test('the home page links to the contracts as soon as one in the user’s units is about to expire', async (t) => {
   const {hr, as, employed, unitId} = await house(t)
   const officer = await as('hr-officer', unitId)
-  const counted = async (client: typeof hr) => {
-    const {tiles} = (await client.getJson('/')).json() as {tiles: {href: string; value: string}[]}
-    return tiles.find(({href}) => href === path)?.value
-  }
-  t.is(await counted(hr), undefined)
-  await employed('ครบ', '2027-03-31')
-  t.is(await counted(hr), '1')
-  await employed('ครบอีก', '2027-04-30')
+  const isLinked = async (client: typeof hr) =>
+    (await client.getJson('/')).json().footLinks.some(({href}: {href: string}) => href === path)
   await employed('ยังไม่ครบ', '2029-09-30')
-  t.deepEqual([await counted(hr), await counted(officer)], ['2', '2'])
+  t.false(await isLinked(hr))
+  await employed('ครบ', '2027-03-31')
+  t.deepEqual([await isLinked(hr), await isLinked(officer)], [true, true])
 })

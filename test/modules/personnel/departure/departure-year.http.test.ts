@@ -2,8 +2,6 @@
 import test from 'ava'
 import {translator} from '#core'
 import {newId} from '#lib'
-import {retirementCountTasks} from '#modules/personnel/tasks.ts'
-import {consoleCaller} from '../../../support/console.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
@@ -55,12 +53,6 @@ test('all pages, documents and exports assign a retirement to the same fiscal ye
   }
   for (const [place, count] of Object.entries(places))
     t.deepEqual([await count(2570), await count(2571)], [3, 1], place)
-  const caller = await consoleCaller(deps)
-  t.like(
-    await retirementCountTasks(deps, {...caller, actor: {...caller.actor, accountId: newId()}}),
-    [{count: 3}],
-    'Today',
-  )
 })
 
 for (const kind of ['retire', 'resign', 'move-out'])

@@ -3,6 +3,7 @@ import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import type {JobRun} from '#services/jobs'
 import {consoleCaller} from '../../../support/console.ts'
 import {setUpOrderOffice} from '../../../support/modules/personnel/order-office.ts'
+import {findTodayTaskLinkingTo} from '../../../support/services/tasks.ts'
 
 const draft = {kind: 'relocate', subject: 'ย้ายข้าราชการ', effectiveOn: '10/1/2570'}
 
@@ -29,8 +30,7 @@ test('a personnel order issued by the province is drafted, approved, numbered an
   const {location: paper} = await hr.post(`${order}/proposal`, {route: 'governor'})
   t.regex(paper ?? '', /^\/decisions\//)
   t.is((await governor.post(`${paper}/signature`, {outcome: 'approve', version: '1'})).status, 303)
-  const waiting = (await hr.getJson('/')).json().awaits.find(({label}: {label: string}) => /ออกเลขคำสั่ง/.test(label))
-  t.is((await hr.getJson(waiting.href)).json().items.length, 1, 'the first page says that it waits for its number')
+  t.regex(await findTodayTaskLinkingTo(hr, `${order}/issue`), /ออกเลขคำสั่ง/, 'Today says that it waits for its number')
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   const {fields} = (await hr.getJson(`${order}/issue`)).json().form
   const signer = (await deps.db.selectFrom('decisionStep').select('signedByName').executeTakeFirstOrThrow())

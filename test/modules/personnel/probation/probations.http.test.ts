@@ -13,6 +13,7 @@ import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-f
 import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
+import {listTodayRows} from '../../../support/services/tasks.ts'
 import {checkAndListRuleResults} from '../../../sweeps/duties/scenarios.ts'
 
 const path = '/personnel/officials/probations'
@@ -77,16 +78,18 @@ test('probation evaluations are due after 3 and 6 months, and after 9 if probati
 test('the Today page names each official whose first evaluation is due or overdue, and not to the governor', async (t) => {
   const {hr, as, begun} = await house(t)
   const first = async (client = hr) =>
-    (await client.getJson('/')).json().first.rows.map(({note, when, href}: Fields) => [note, when, href])
+    (await listTodayRows(client))
+      .filter(({heading}) => heading !== 'later')
+      .map(({note, when, href}) => [note, when, href])
   const late = await begun('เกินวัน', '2026-10-14')
   const due = await begun('พอดี', '2026-10-15')
   const rows = await first()
-  t.regex(rows[0][0], /เกินวัน.*การประเมินครั้งแรก/)
+  t.regex(rows[0]?.[0] ?? '', /เกินวัน.*การประเมินครั้งแรก/)
   t.deepEqual(
-    rows.map((row: string[]) => row.slice(1)),
+    rows.map((row) => row.slice(1)),
     [
-      ['เกินกำหนด 1 วัน', `/personnel/officials/${late.id}`],
-      ['ครบกำหนดวันนี้', `/personnel/officials/${due.id}`],
+      ['เกินกำหนด 1 วัน', `/personnel/officials/${late.id}/probation-evaluation`],
+      ['ครบกำหนดวันนี้', `/personnel/officials/${due.id}/probation-evaluation`],
     ],
   )
   t.deepEqual(await first((await as('governor')).client), [])

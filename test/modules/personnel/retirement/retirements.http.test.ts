@@ -71,16 +71,11 @@ test('the retirement list hides officials whose retirement date the reader may n
   t.is((await governor.getJson('/personnel/officials/retirements?to=2570')).json().total, 1)
 })
 
-test('the home page JSON links HR to this year’s retirements, and each official to their own file', async (t) => {
+test('the menu links an official to their own file, which a user without a file does not have', async (t) => {
   const {sign, ids} = await register(t)
-  const tiles = async (client: Awaited<ReturnType<typeof sign>>) => {
-    const {text} = await client.getJson('/')
-    return ['/personnel/officials/retirements?to=2570', '/personnel/officials/own'].map((href) =>
-      text.includes(`"href":"${href}"`),
-    )
-  }
-  t.deepEqual(await tiles(await sign(['hr-head'])), [true, false])
-  t.deepEqual(await tiles(await sign([], ids.second)), [false, true])
+  const isLinked = async (client: Awaited<ReturnType<typeof sign>>) =>
+    (await client.get('/')).text.includes('href="/personnel/officials/own"')
+  t.deepEqual([await isLinked(await sign(['hr-head'])), await isLinked(await sign([], ids.second))], [false, true])
   const own = await sign([], ids.first)
   t.is((await own.get('/personnel/officials/own')).location, `/personnel/officials/${ids.first}`)
   t.is((await (await sign(['hr-head'])).get('/personnel/officials/own')).status, 404)

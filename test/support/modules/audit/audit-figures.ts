@@ -44,16 +44,9 @@ export async function readAuditFigures(chief: Client, governor: Client, today: D
   const cards: OverviewCard[] = (await model('/overview', governor)).cards
   const [findings, audits] = ['findings', 'engagements'].map((name) => cards.find(({id}) => id === name))
   const listed = (query: string) => itemsAt<{href: string; money: string | null}>(chief, `/audit/findings?${query}`)
-  const tile = (tiles: {href: string; value?: string; note?: string}[], what: string) => {
-    const found = tiles.find(({href}) => href === `/audit/findings?what=${what}`)
-    return numberIn(found?.value ?? found?.note)
-  }
+  const tile = (tiles: {href: string; value: string}[], what: string) =>
+    numberIn(tiles.find(({href}) => href === `/audit/findings?what=${what}`)?.value)
   const onBoard = async (what: string) => ({tile: tile(board.tiles, what), list: (await listed(`what=${what}`)).length})
-  const home = await model('/')
-  const asWork = async (what: string) => ({
-    ...(await onBoard(what)),
-    today: tile([...home.awaits, ...home.tiles], what),
-  })
   const open = await listed('')
   const withMoney = [...open, ...(await listed('state=closed'))].filter(({money}) => money)
   const owed = (text: string) => after(text, text.includes('ค้างส่งคืน') ? 'ค้างส่งคืน' : 'ต้อง(?:ส่ง|เรียก)คืน')
@@ -75,18 +68,17 @@ export async function readAuditFigures(chief: Client, governor: Client, today: D
     },
     openFindingsOfOthers: {list: (await listed('origin=others')).length, annualPaper: after(paper, 'หน่วยงานอื่นตรวจพบ')},
     overdueFindings: {
-      ...(await asWork('overdue')),
+      ...(await onBoard('overdue')),
       overview: numberIn(findings?.late?.label),
-      governorToday: tile((await model('/', governor)).tiles, 'overdue'),
       followUp: after(followUp, 'ในจำนวนนี้เกินกำหนด'),
     },
     unansweredFindings: {...(await onBoard('response')), followUp: after(followUp, 'หน่วยรับตรวจยังไม่ได้ชี้แจง')},
     findingsDueSoon: await onBoard('soon'),
     repliesOwed: await onBoard('reply'),
-    findingsToVerify: await asWork('verification'),
-    extensionsAsked: await asWork('extension'),
+    findingsToVerify: await onBoard('verification'),
+    extensionsAsked: await onBoard('extension'),
     findingsToClose: {
-      ...(await asWork('closure')),
+      ...(await onBoard('closure')),
       followUp: after(followUp, 'นี้ยืนยันผลแล้ว รอยุติ'),
       annualPaper: after(paper, 'รอยุติ'),
     },

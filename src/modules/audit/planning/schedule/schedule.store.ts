@@ -148,9 +148,9 @@ export async function sumWorkMinutesByDay(
   return rows.map(({workedOn, minutes}) => ({workedOn, minutes: Number(minutes)}))
 }
 
-type UpcomingSlots = {officialId: string; today: Day; until: Day}
+type BegunSlots = {officialId: string; today: Day}
 
-const slotsUntil = cachedQuery((db: Reader, {rows, officialId, today, until}: UpcomingSlots & {rows: SqlCondition}) =>
+const begunSlots = cachedQuery((db: Reader, {rows, officialId, today}: BegunSlots & {rows: SqlCondition}) =>
   db
     .selectFrom('engagementSlot')
     .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
@@ -172,16 +172,16 @@ const slotsUntil = cachedQuery((db: Reader, {rows, officialId, today, until}: Up
       ).as('leads'),
     )
     .where('engagementSlot.officialId', '=', officialId)
-    .where('engagementSlot.fromDay', '<=', until)
+    .where('engagementSlot.fromDay', '<=', today)
     .where('engagement.state', 'in', unfinishedFieldworkStates)
     .where(rows)
     .where(slotCounts(db, 'engagementSlot', today))
     .orderBy('engagementSlot.fromDay'),
 )
 
-/** Lists an auditor's slots that start on or before `until`, in engagements whose fieldwork has not ended. */
-export const listAuditorSlotsStartingBy = (db: Reader, ability: Ability, slots: UpcomingSlots) =>
-  slotsUntil(db, {rows: visible(ability, 'read', 'Engagement', 'engagement'), ...slots})
+/** Lists an auditor's slots that have begun by `today`, in engagements whose fieldwork has not ended. */
+export const listBegunAuditorSlots = (db: Reader, ability: Ability, slots: BegunSlots) =>
+  begunSlots(db, {rows: visible(ability, 'read', 'Engagement', 'engagement'), ...slots})
 
 /**
  * Auditors' absences for training and other work. Vacation and sick leave are stored in the personnel record instead.

@@ -3,6 +3,7 @@ import {hasAgencyHeadAccount} from '#modules/audit/follow-up/auditee/notice.stor
 import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
+import {listTodayRows} from '../../../../support/services/tasks.ts'
 
 const done = {words: 'เรียกใบสำคัญครบแล้ว', percent: '100'}
 
@@ -78,7 +79,7 @@ test('a finding past its due date stays overdue while its completion awaits the 
   await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute(),
   )
-  t.like((await readPageJson(head, '/')).queue, [{label: tile, when: 'เกินกำหนด 1 วัน'}])
+  t.like(await listTodayRows(head.client), [{label: tile, when: 'เกินกำหนด 1 วัน'}])
   t.true((await readPageJson(contact, '/audits')).findings[0].late)
 })
 

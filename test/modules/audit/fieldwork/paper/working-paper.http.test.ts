@@ -8,7 +8,7 @@ import {
   setUpWorkingPaperOffice,
   workingPaperInput,
 } from '../../../../support/modules/audit/working-papers.ts'
-import {findTodayTaskLinkingTo} from '../../../../support/services/tasks.ts'
+import {findTodayTaskLinkingTo, listTodayLabels} from '../../../../support/services/tasks.ts'
 
 test('a paper is written, signed by its preparer and reviewed by the other auditor', async (t) => {
   const {auditor, chief, papers, paper, sign, review, read} = await setUpWorkingPaperOffice(t)
@@ -17,11 +17,7 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
   t.is((await sign(chief, path)).status, 403, 'not by who wrote nothing of it')
   t.is((await sign(auditor, path)).status, 303)
   t.is((await review(auditor, path)).status, 403, 'nobody reviews what he prepared')
-  const tile = {label: /^สอบทานกระดาษทำการ$/, href: papers.replace(/papers$/, 'paper-reviews')}
-  const isTold = async (who: typeof chief) =>
-    (await read(who, '/')).awaits.some(
-      ({label, href}: {label: string; href: string}) => tile.label.test(label) && href === tile.href,
-    )
+  const isTold = async (who: typeof chief) => (await listTodayLabels(who.client)).includes('สอบทานกระดาษทำการ')
   t.true(await isTold(chief))
   t.regex(await findTodayTaskLinkingTo(chief.client, path), /A-1/)
   t.false(await isTold(auditor), 'his own')

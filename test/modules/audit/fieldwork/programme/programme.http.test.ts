@@ -12,6 +12,7 @@ import {
   writeEngagementFixture,
 } from '../../../../support/modules/audit/programmes.ts'
 import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
+import {listTodayRows} from '../../../../support/services/tasks.ts'
 
 type Item = {
   id: string
@@ -180,9 +181,7 @@ test('a reviewer returns a programme with a comment, which stays visible until t
   t.regex((await readPageJson(head, base.replace('/programme', ''))).gate.title, /^ขั้นต่อไป: ไปที่แนวการตรวจสอบ$/)
   t.is((await aide.client.get(`${base}/return`)).status, 403, 'his own')
   const isTold = async (who: typeof head) =>
-    (await readPageJson(who, '/')).awaits.some(
-      ({label, href}: {label: string; href: string}) => /^สอบทานแนวการตรวจสอบ/.test(label) && href === base,
-    )
+    (await listTodayRows(who.client)).some(({label, href}) => /^สอบทานแนวการตรวจสอบ/.test(label) && href === base)
   t.deepEqual([await isTold(head), await isTold(aide)], [true, false])
   t.is((await aide.client.post(`${base}/return`, {content: '', note: 'ก'})).status, 403)
   const page = await readPageJson(head, base)

@@ -8,6 +8,7 @@ import {
   insertTestWorkingPaper,
   setUpAuditInFieldwork,
 } from '../../../../support/modules/audit/findings.ts'
+import {findTodayTaskLinkingTo} from '../../../../support/services/tasks.ts'
 
 test('a draft finding may be incomplete and lists its missing parts; an issued finding can no longer be edited', async (t) => {
   const {deps, auditor, chief, address: path, agency, add, rowOf, engagement} = await setUpAuditInFieldwork(t)
@@ -98,8 +99,8 @@ test('a serious finding must be reported to the governor by letter within one wo
   t.is((await rowOf(made)).seriousNotedOn, '2027-01-15')
   const page = await readPageJson(auditor, made)
   t.regex(page.urgent.text, /18 มกราคม พ.ศ. 2570 เหลือเวลาอีก 3 วัน/)
-  t.regex(JSON.stringify(await readPageJson(chief, '/')), /\/audit\/findings\/urgent/)
-  t.notRegex(JSON.stringify(await readPageJson(auditor, '/')), /findings\/urgent/, "it is the head's to tell")
+  t.regex(JSON.stringify(await readPageJson(chief, '/')), /urgent-report/)
+  t.notRegex(JSON.stringify(await readPageJson(auditor, '/')), /urgent-report/, "it is the head's to tell")
   t.is((await readPageJson(governor, '/audit/findings/urgent')).items.length, 1)
   const later = await auditor.client.post(
     made,
@@ -118,7 +119,7 @@ test('a serious finding must be reported to the governor by letter within one wo
   t.like(await rowOf(made), {seriousReportedOn: '2027-01-15', seriousLetter: 'มห 0017.6/12'})
   t.is((await chief.client.post(`${made}/urgent-report`, {...told, version: '3'})).status, 409, 'once')
   t.is((await readPageJson(auditor, made)).urgent.tone, 'good')
-  t.notRegex(JSON.stringify(await readPageJson(chief, '/')), /findings\/urgent/)
+  t.notRegex(JSON.stringify(await readPageJson(chief, '/')), /urgent-report/)
   const memo = await governor.client.get(`${made}/urgent-report/print`)
   t.regex(memo.text, /รายงานด่วนข้อตรวจพบ/)
   t.true(memo.text.includes(`ที่</strong> ${told.letter}<`), 'its number')
@@ -130,7 +131,7 @@ test('a serious finding that was reported late stays marked as late', async (t) 
   const {auditor, chief, add} = await setUpAuditInFieldwork(t, {today: '2027-01-15'})
   const made = await add({severity: 'ร้ายแรง', seriousNotedOn: '4/1/2570'})
   t.is((await readPageJson(auditor, made)).urgent.tone, 'danger')
-  t.regex(JSON.stringify(await readPageJson(chief, '/')), /findings\/urgent","tone":"danger"/)
+  t.regex(await findTodayTaskLinkingTo(chief.client, `${made}/urgent-report`), /"tone":"danger"/)
   await postAndAssertAccepted(t, chief, `${made}/urgent-report`, {reportedOn: '15/1/2570', letter: 'ก 1', version: '1'})
   t.regex((await readPageJson(auditor, made)).urgent.text, /ซึ่งเกินกำหนด/)
 })

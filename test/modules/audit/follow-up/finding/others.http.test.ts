@@ -40,9 +40,6 @@ test('the findings list shows an external finding’s letter number, amounts and
     money: 'ความเสียหาย 100,000 บาท · ต้องส่งคืน 40,000 บาท · ส่งคืนแล้ว 1,500 บาท · ค้างส่งคืน 38,500 บาท',
   })
   t.like(board.tiles.at(-2), {value: '1', note: 'เกินกำหนด 1 ข้อ'})
-  t.true(
-    (await readPageJson(governor, '/')).tiles.some(({href}: {href: string}) => href === '/audit/findings?what=reply'),
-  )
   for (const page of ['/audit/findings?lang=en', '/audit/findings?lang=th', finding])
     t.is((await governor.client.get(page)).status, 200)
   t.regex((await head.client.get(`/audits/findings/${idFromPath(finding)}`)).text, /กำหนดตอบหนังสือ<\/dt><dd>4 มกราคม/)

@@ -17,6 +17,7 @@ import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts
 import {loadModuleResponsibilities, setRetirementDate} from '../../../../support/modules/personnel/leaving.ts'
 import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
 import {isTextStoredUnencrypted} from '../../../../support/services/stored-files.ts'
+import {listTodayRows} from '../../../../support/services/tasks.ts'
 
 const persons = 'นายสมมุติ ต้องชดใช้'
 
@@ -229,7 +230,7 @@ test('time limits come from the office’s settings, and the page states this', 
   const page = await readPageJson(auditor, tort)
   t.is(page.next.dueOn, '2027-01-23')
   t.regex(page.limitations[0].value, /^4 ธันวาคม พ.ศ. 2572/)
-  t.regex(JSON.stringify((await readPageJson(auditor, '/')).days), /23 มกราคม[^\]]*ส่งสำนวนให้กระทรวงการคลัง/)
+  t.regex(JSON.stringify(await listTodayRows(auditor.client)), /ส่งสำนวนให้กระทรวงการคลัง[^}]*23 ม\.ค\./)
 })
 
 test('an internal finding with a damage amount is listed among the tort cases once it is issued, and stays listed after it is closed', async (t) => {

@@ -14,6 +14,7 @@ import {
   setUpUnscheduledEngagement,
 } from '../../../../support/modules/audit/schedule.ts'
 import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
+import {listTodayLabels} from '../../../../support/services/tasks.ts'
 
 test('scheduling an audit shows its person-days in the auditor’s months, and makes the first auditor the team lead', async (t) => {
   const {chief, head, other, place, engagement, governor} = await setUpUnscheduledEngagement(t)
@@ -223,19 +224,16 @@ test('the comparison page shows each quarter’s planned items and person-days b
   t.regex((await chief.client.get('/audit/schedule/comparison?year=2571')).text, /<svg class="bars"/)
 })
 
-test('the home page lists audits that start within fourteen days, and audits that should already have started', async (t) => {
+test('the home page lists an audit that should already have started, but not before its first day', async (t) => {
   const {deps, auditor, head, other, place} = await setUpUnscheduledEngagement(t)
   await place(head)
   await place(other)
   const day = async (today: string) => {
     deps.clock.today = () => today
-    const {awaits, tiles} = await readPageJson(auditor, '/')
-    return [...awaits, ...tiles].map(({label}: {label: string}) => label)
+    return listTodayLabels(auditor.client)
   }
-  const soon = 'งานที่จะเริ่มใน 14 วัน'
   const late = 'เริ่มงานตรวจสอบตามตาราง'
-  t.false((await day('2027-10-10')).includes(soon))
-  t.true((await day('2027-10-25')).includes(soon))
+  t.false((await day('2027-10-25')).includes(late))
   t.true((await day('2027-11-02')).includes(late))
 })
 

@@ -126,7 +126,7 @@ const filterInspectable = <Step extends FindingStep>(ability: Ability, steps: re
   steps.filter((step) => !isInternalToAgency(step) && can(ability, 'inspect', 'Finding', step.finding))
 
 /** Counts the overdue corrective actions of each agency, highest first. */
-export async function countOverdueActionsByAgency({db}: Deps, overdue: readonly FindingStep[]) {
+async function countOverdueActionsByAgency({db}: Deps, overdue: readonly FindingStep[]) {
   const actions = overdue.filter(({kind}) => kind === 'action')
   const agencies = await agenciesById(db)
   return [...Map.groupBy(actions, ({finding}) => finding.agencyId)]

@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {postAndAssertAccepted, readPageJson} from '../../../../../support/modules/audit/audit-plans.ts'
 import {setUpAuditedAgency} from '../../../../../support/modules/audit/follow-up.ts'
+import {listTodayRows} from '../../../../../support/services/tasks.ts'
 
 const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}
 
@@ -48,8 +49,8 @@ test('a finding that awaits verification shows that state once, in its header', 
   t.is((await htmlOf(path)).match(/รอยืนยันผล/g)?.length, 1)
 })
 
-test('an agency’s request for a deadline extension appears in the requests section of the chief auditor’s Today page', async (t) => {
+test('an agency’s request for a deadline extension is under ‘Waiting for you’ on the chief auditor’s Today page', async (t) => {
   const {chief, contact, agencyPath, path} = await answeredFinding(t)
   await postAndAssertAccepted(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
-  t.like((await chief.client.getJson('/')).json().queue, [{section: 'request', href: `${path}/extension`}])
+  t.like(await listTodayRows(chief.client), [{heading: 'waiting', href: `${path}/extension`}])
 })

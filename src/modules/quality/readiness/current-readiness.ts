@@ -1,10 +1,6 @@
-// Shows the audit unit's readiness for assessment as a percentage on the Today page.
-
-import {type Caller, cached, type Deps} from '#core'
+import {type Ability, cached, type Deps} from '#core'
 import {listOwnAuditUnits} from '#modules/audit'
-import type {Task} from '#services/tasks'
 import {evidenceSubject} from '../evidence/evidence.ts'
-import {qualityPath} from '../quality-tabs.ts'
 import {readEditionChoices} from '../standard/edition-choice.store.ts'
 import {findStandardsInForce} from '../standard/standard.ts'
 import {readReadiness} from './read-readiness.ts'
@@ -12,13 +8,13 @@ import {meanReadinessPercent} from './readiness.ts'
 
 const cachedChoices = cached(readEditionChoices)
 
-export async function readinessTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
+/** Reads how ready the user's audit unit is for assessment today, in whole percent. Returns null if that is unknown. */
+export async function readCurrentReadinessPercent(deps: Deps, ability: Ability): Promise<number | null> {
   const [unit] = await listOwnAuditUnits(deps.db, ability, 'read', evidenceSubject)
-  if (!unit) return []
+  if (!unit) return null
   const today = deps.clock.today()
   const readiness = (await readReadiness(deps, {unitId: unit.id, days: [today], years: 1})).get(today)
   const {standards} = findStandardsInForce(today, await cachedChoices(deps.db, unit.id))
   const percent = readiness ? meanReadinessPercent(readiness, standards) : null
-  if (percent === null) return []
-  return [{label: {key: 'quality.tile.ready'}, count: Math.floor(percent), href: qualityPath, tone: 'info'}]
+  return percent === null ? null : Math.floor(percent)
 }
