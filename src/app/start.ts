@@ -1,12 +1,15 @@
+import {isUtf8} from 'node:buffer'
 import {existsSync, readFileSync} from 'node:fs'
 import {inspect, parseEnv} from 'node:util'
 import {ConfigError} from '#core'
+import {decodeText} from '#lib/sheets'
 
 /** The environment. Variables that are not set are taken from `.env` in the current folder. */
 export function loadEnvironment(): NodeJS.ProcessEnv {
   if (!existsSync('.env')) return process.env
-  // Strip the byte order mark that Notepad writes at the start of the file.
-  const written = parseEnv(readFileSync('.env', 'utf8').replace(/^\uFEFF/, ''))
+  const bytes = readFileSync('.env')
+  // Loading the detector would add 0.15 s and 55 MB to every start, so only a file that is not UTF-8 is given to it.
+  const written = parseEnv(isUtf8(bytes) ? new TextDecoder().decode(bytes) : decodeText(bytes))
   for (const [name, value] of Object.entries(written)) process.env[name] ??= value
   return process.env
 }

@@ -47,13 +47,17 @@ test('units with the same name have distinct labels in the role assignment form'
   t.is(new Set(labels).size, labels.length, shared.join())
 })
 
-onceOf(test)('the first setting in a .env file with Notepad’s byte order mark and CRLF is read correctly', (t) => {
-  const folder = tempFolder(t)
-  writeFileSync(join(folder, '.env'), '\uFEFFPORT=4321\r\nHOST=127.0.0.1\r\n')
-  const code = `import {loadEnvironment} from "${pathToFileURL('src/app/start.ts')}"; process.stdout.write(loadEnvironment().PORT)`
-  const {PORT: _, ...env} = process.env
-  t.is(
-    execFileSync(process.execPath, ['--input-type=module', '-e', code], {cwd: folder, env, encoding: 'utf8'}),
-    '4321',
-  )
-})
+onceOf(test)(
+  'a .env file is read as Notepad and PowerShell save it: with a byte order mark, as UTF-16 or as ANSI',
+  (t) => {
+    const folder = tempFolder(t)
+    const name = 'สำนักงานจังหวัดมุกดาหาร'
+    const text = `OFFICE=${name}\r\nHOST=127.0.0.1\r\n`
+    const ansi = Buffer.from([...text].map((letter) => letter.charCodeAt(0) - (letter >= 'ก' ? 0xd60 : 0)))
+    const code = `import {loadEnvironment} from "${pathToFileURL('src/app/start.ts')}"; process.stdout.write(String(loadEnvironment().OFFICE))`
+    for (const bytes of [Buffer.from(`\uFEFF${text}`), Buffer.from(`\uFEFF${text}`, 'utf16le'), ansi]) {
+      writeFileSync(join(folder, '.env'), bytes)
+      t.is(execFileSync(process.execPath, ['--input-type=module', '-e', code], {cwd: folder, encoding: 'utf8'}), name)
+    }
+  },
+)
