@@ -79,7 +79,7 @@ export class Crawler {
   }
 
   /**
-   * Tries the OpenAPI routes that no link reached, taking their path parameters from parent pages that were visited.
+   * Tries the routes that no link reached, taking their path parameters from parent pages that were visited.
    */
   async guess(users: CrawlUser[]): Promise<void> {
     for (const route of this.#routes) {

@@ -1,5 +1,8 @@
 // Records the HTTP responses of a running demo. Uses only URLs and form fields, so that it works whatever the structure
 // of the source code.
+import {execFileSync} from 'node:child_process'
+import {existsSync} from 'node:fs'
+import {join} from 'node:path'
 import {type CrawlUser, jsonMimeType, sendGet, sendPost, withCookies} from './client.ts'
 import {Crawler} from './crawler.ts'
 import {type RunningDemo, waitUntilDemoIdle} from './demo.ts'
@@ -8,9 +11,17 @@ import {parseHtmlForms} from './html.ts'
 import {HttpResponseRecorder, type Recording} from './recorder.ts'
 import {listOpenApiRoutes, type OpenApiPaths} from './routes.ts'
 
-const descriptionAddress = '/api/openapi.json'
+const routesScript = 'test/tools/compare/print-routes.ts'
 
-export async function recordDemoResponses(demo: RunningDemo): Promise<Recording> {
+/** Lists the routes of a version. In a version without the script, the OpenAPI description holds all of them. */
+async function loadRoutes(tree: string, user: CrawlUser): Promise<OpenApiPaths> {
+  const json = existsSync(join(tree, routesScript))
+    ? execFileSync(process.execPath, ['--import=./src/quick-start.js', routesScript], {cwd: tree})
+    : (await sendGet(user, '/api/openapi.json', jsonMimeType)).body
+  return JSON.parse(json.toString())
+}
+
+export async function recordDemoResponses(demo: RunningDemo, tree: string): Promise<Recording> {
   const recorder = new HttpResponseRecorder(demo)
   const progress = (step: string) => process.stderr.write(`  ${step}: ${recorder.entries.size} answers so far\n`)
   const stranger = {name: 'signed out', origin: demo.origin, cookie: ''}
@@ -19,9 +30,7 @@ export async function recordDemoResponses(demo: RunningDemo): Promise<Recording>
   if (!accounts[0]) throw new Error('The sign-in page offers no example account.')
   await waitUntilDemoIdle(demo)
 
-  const description: OpenApiPaths = JSON.parse(
-    (await sendGet(accounts[0], descriptionAddress, jsonMimeType)).body.toString(),
-  )
+  const description = await loadRoutes(tree, accounts[0])
   const getRoutes = listOpenApiRoutes(description, 'GET')
   const postRoutes = listOpenApiRoutes(description, 'POST')
   const crawler = new Crawler(recorder, getRoutes)

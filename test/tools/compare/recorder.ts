@@ -8,7 +8,7 @@ import {maskUrlVariables} from './routes.ts'
 export type RecordedResponse = {route: string; address: string; status: number; packed: Uint8Array}
 
 /**
- * The responses of one run, under keys that are stable across runs. `unreached` lists the OpenAPI routes that no
+ * The responses of one run, under keys that are stable across runs. `unreached` lists the routes that no
  * account could use.
  */
 export type Recording = {entries: Map<string, RecordedResponse>; routes: string[]; unreached: string[]}

@@ -29,7 +29,7 @@ function recorderVersion(): string {
 
 async function recordTree(tree: string): Promise<Recording> {
   const demo = await startDemo(tree)
-  return recordDemoResponses(demo).finally(demo.stop)
+  return recordDemoResponses(demo, tree).finally(demo.stop)
 }
 
 async function recordCommit(commit: string): Promise<Recording> {

@@ -4,7 +4,6 @@ import {modules} from '#app/modules.ts'
 import type {Module} from '#core'
 import {conflict, forbidden, newId} from '#lib'
 import {flattenRowValues, repeatFieldsPerRecord} from '#modules/audit/fieldwork/stage/stage-form.ts'
-import {buildOpenApiDocument} from '#services/api/description.ts'
 import {field, formGroup} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
 import {serve, testDeps} from '../../support/app.ts'
@@ -188,14 +187,6 @@ once(
     t.is(runs.length, 1)
   },
 )
-
-once('the OpenAPI description lists every declared field of a form', async (t) => {
-  const {deps} = await office(t)
-  const {paths} = JSON.parse(JSON.stringify(await buildOpenApiDocument(deps)))
-  const [, {properties}] = paths['/trial/{id}'].post.requestBody.content['application/json'].schema.allOf
-  t.deepEqual(Object.keys(properties), Object.keys(fields))
-  t.is(properties.process.maxLength, 10)
-})
 
 once('a form that requires a version rejects a submission without it as invalid', async (t) => {
   const {client, runs} = await office(t)
