@@ -16,6 +16,7 @@ const measures = [
   'officials-list',
   'staff-lists',
   'arranged-lists',
+  'api',
   'dockets',
   'matters',
   'change',
