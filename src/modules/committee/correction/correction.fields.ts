@@ -24,6 +24,12 @@ export const meetingRecordFields = {
 }
 export type MeetingRecordInput = Input<typeof meetingRecordFields>
 
+/** Refuses an attendee who has no seat at the meeting. The correction would otherwise drop that attendee silently. */
+export const validateAttendees = (input: Partial<MeetingRecordInput>, seatIds: readonly string[]) =>
+  (['came', 'stayed'] as const)
+    .filter((name) => input[name]?.some((id) => !seatIds.includes(id)))
+    .map((name) => buildFieldError(name, 'form.choiceUnknown'))
+
 export const meetingNumberFields = {number: field.integer(1, 999, {label: 'meeting.field.number'}), reason}
 export type MeetingNumberInput = Input<typeof meetingNumberFields>
 

@@ -31,6 +31,7 @@ import {
   meetingNumberFields,
   meetingRecordFields,
   meetingSafeguardsCorrectionFields,
+  validateAttendees,
   validateMeetingSafeguards,
   validateRetroactiveRecusal,
   voteCorrectionFields,
@@ -85,6 +86,8 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       }
       return {...hours, came, presiderId: row.presiderId}
     },
+    check: async (input, row, {state}) =>
+      validateAttendees(input, pluckIds((await loadLiveMeeting(deps, row, state.caller)).seats)),
     page: (_, t) => ({verb: t('correction.submit')}),
     follows: async (db, {id}, t) => [
       {label: t('correction.mismatched'), value: (await findMismatchedVotes(deps, db, id)).numbers || null},
