@@ -108,7 +108,7 @@ const selectMeetingListRows = (db: Reader) =>
     .selectFrom('meeting')
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
     .select(['meeting.id', 'meeting.number', 'meeting.year', 'meeting.heldOn', 'meeting.startsAt', 'meeting.place'])
-    .select(['meeting.state', 'meeting.electronic', 'committee.name as committeeName'])
+    .select(['meeting.state', 'meeting.electronic', 'meeting.committeeId', 'committee.name as committeeName'])
 
 export type MeetingListRow = Awaited<ReturnType<ReturnType<typeof selectMeetingListRows>['execute']>>[number]
 

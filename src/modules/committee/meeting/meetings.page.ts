@@ -30,7 +30,7 @@ const cachedBadges = createObjectCache<Translate, ReturnType<typeof meetingBadge
 export const meetingPlaceLabel = (row: MeetingListRow, t: Translate): string =>
   row.place ?? t(row.electronic === 1 ? 'meeting.online' : 'pastMeeting.unrecorded')
 
-const buildMeetingRow = (row: MeetingListRow, t: Translate) => ({
+export const buildMeetingRow = (row: MeetingListRow, t: Translate) => ({
   id: row.id,
   href: meetingPath(row.id),
   name: t('meeting.number', {number: row.number, year: row.year}),

@@ -174,7 +174,7 @@ async function parsePackRequest(ctx: Ctx, deps: Deps): Promise<PackRequest & {me
   return {row, caller, member: orNotFound(members[0]), members}
 }
 
-async function sendPack(ctx: Ctx, deps: Deps): Promise<void> {
+export async function sendPack(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await parsePackRequest(ctx, deps)
   if (order.members.length > 1) throw notFound()
   if (ctx.query.since !== undefined)

@@ -7,10 +7,10 @@ import {findCandidateResolutionDates} from './search.store.ts'
 export const resolutionsPageSize = 50
 
 /**
- * The filters of the resolution list, all optional. `kind` is the type of the agenda item. `day` and `id` are the
- * paging cursor: the date and ID of the last resolution on the previous page.
+ * The filters of the resolution list, all optional. `kind` is the type of the agenda item, and `secrecy` is its
+ * secrecy level. `day` and `id` are the paging cursor: the date and ID of the last resolution on the previous page.
  */
-export type ResolutionFilter = {committeeId?: string; kind?: string; day?: string; id?: string}
+export type ResolutionFilter = {committeeId?: string; kind?: string; secrecy?: string; day?: string; id?: string}
 
 /** A resolution query. `parts` holds the search terms, and `days` limits the search to resolutions of those dates. */
 type ResolutionQuery = ResolutionFilter & {parts?: readonly string[]; days?: string[]; limit?: number}
@@ -23,18 +23,19 @@ const containsIgnoringCase = (column: string, part: string) =>
   columnMatchesSearch(sql`lower(${sql.ref(column)})`, part.toLowerCase())
 
 function selectResolutions(db: Reader, ability: Ability, question: ResolutionQuery) {
-  const {committeeId, kind, day, id, parts = [], days, limit = resolutionsPageSize + 1} = question
+  const {committeeId, kind, secrecy, day, id, parts = [], days, limit = resolutionsPageSize + 1} = question
   let query = forceJoinOrder(db, db.selectFrom('resolution'))
     .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
     .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
     .innerJoin('committee', 'committee.id', 'resolution.committeeId')
     .select(['resolution.id', 'resolution.itemId', 'resolution.meetingId', 'resolution.text', 'resolution.carried'])
-    .select(['resolution.instead', 'resolution.way', 'resolution.resolvedOn'])
+    .select(['resolution.instead', 'resolution.way', 'resolution.resolvedOn', 'resolution.committeeId'])
     .select(['agendaItem.title', 'meeting.number', 'meeting.year'])
     .select('committee.name as committeeName')
     .where(visible(ability, 'read', 'Resolution', 'resolution'))
   if (committeeId !== undefined) query = query.where('resolution.committeeId', '=', committeeId)
   if (kind !== undefined) query = query.where('agendaItem.kind', '=', kind)
+  if (secrecy !== undefined) query = query.where('agendaItem.secrecy', '=', secrecy)
   if (days !== undefined) query = query.where('resolution.resolvedOn', 'in', days)
   for (const part of parts)
     query = query.where((where) =>
