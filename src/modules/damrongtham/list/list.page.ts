@@ -37,7 +37,11 @@ export const createMatterSummariser = (lang: Lang) => (row: MatterListRow) => {
 
 const yearsOffered = 10
 
-function filterFields({places, topics, channels}: CentreLists, thisYear: number, t: Translate): FieldDefinition[] {
+export function buildMatterFilterFields(
+  {places, topics, channels}: CentreLists,
+  thisYear: number,
+  t: Translate,
+): FieldDefinition[] {
   const plain = (values: readonly (string | number)[]) => values.map((word) => ({value: `${word}`, label: `${word}`}))
   const worded = (name: string, values: readonly string[]) =>
     values.map((value) => ({value, label: t(`matter.${name}.${value}`)}))
@@ -74,7 +78,7 @@ export function mattersPage(
   {asked: {before, ...params}, rows, person, lists, thisYear}: MattersPageData,
   t: Translate,
 ) {
-  const fields = filterFields(lists, thisYear, t)
+  const fields = buildMatterFilterFields(lists, thisYear, t)
   const used = fields.flatMap(({name, label, options = []}) => {
     const value = params[name as (typeof matterFilterNames)[number]]
     const word = options.find((option) => option.value === value)?.label ?? value
