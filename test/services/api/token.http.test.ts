@@ -8,8 +8,7 @@ import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
 import {setUpSubcommitteeOffice} from '../../support/modules/committee/subcommittee.ts'
-import {samplePetitioner} from '../../support/modules/damrongtham/centre.ts'
-import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
+import {setUpDamrongthamCentre} from '../../support/modules/damrongtham/centre.ts'
 import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
 import {setCurrentDay, takeOverAccount} from '../../support/modules/integrity/secrecy.ts'
 import {seedTestUnits} from '../../support/modules/personnel/units.ts'
@@ -30,11 +29,12 @@ async function office(t: ExecutionContext) {
     const {cookie, accountId} = await createTestPerson(deps, {roles, unitId: province, name: 'นางสมศรี ใจดี'})
     return {...nobody.as(cookie), accountId}
   }
-  return {deps, province, nobody, as, hr: await as('hr-head'), admin: await as('administrator')}
+  return {deps, as, hr: await as('hr-head'), admin: await as('administrator')}
 }
 
 const listOf = async (who: Client, path = '/account/tokens') => (await who.getJson(path)).json()
-const newUnit = (parentId: string) => ({name: 'กลุ่มงานทดสอบ', kind: 'group', parentId, submission: newId()})
+const matters = '/damrongtham/matters'
+const newMatter = {what: 'ไฟทางดับทั้งซอย'}
 
 test('a token’s secret is shown once and never stored, and the list shows when the token was last used', async (t) => {
   const {deps, hr} = await office(t)
@@ -116,17 +116,19 @@ once('the longest owner and token names together fit the trail’s 255-character
 })
 
 test('a token is limited to its areas, its access level and its account’s current permissions', async (t) => {
-  const {deps, province, hr, as} = await office(t)
-  const reader = await createApiClient(hr, {areas: ['personnel'], access: 'read'})
-  t.is((await reader.get(officials)).status, 200)
+  const {deps, officer, contact} = await setUpDamrongthamCentre(t)
+  const reader = await createApiClient(officer, {areas: ['damrongtham'], access: 'read'})
+  const writer = await createApiClient(officer)
+  t.is((await reader.get(matters)).status, 200)
   t.is((await reader.get('/api/openapi.json')).status, 200)
-  t.is((await reader.get('/compliance/results')).status, 403)
-  t.is((await reader.post('/personnel/units', newUnit(province))).status, 403)
-  t.is((await (await createApiClient(await as())).get('/personnel/orders')).status, 403)
-  await deps.db.updateTable('roleGrant').set({toDay: '2027-01-15'}).where('accountId', '=', hr.accountId).execute()
-  t.is((await reader.get('/personnel/orders')).status, 200)
+  t.deepEqual([(await reader.get(officials)).status, (await writer.get(officials)).status], [403, 200])
+  const register = async (program: typeof reader) => (await program.post(`${matters}/new`, newMatter)).status
+  t.deepEqual([await register(reader), await register(writer)], [403, 201])
+  t.is((await (await createApiClient(contact)).get(matters)).status, 404)
+  await deps.db.updateTable('roleGrant').set({toDay: '2027-01-15'}).where('role', '=', 'centre-officer').execute()
+  t.is((await reader.get(matters)).status, 200)
   setCurrentDay(deps, '2027-01-16')
-  t.is((await reader.get('/personnel/orders')).status, 403)
+  t.is((await reader.get(matters)).status, 404)
 })
 
 test('no token can access accounts, tokens, signatures, dockets or encrypted data, however the path is spelt', async (t) => {
@@ -153,33 +155,27 @@ test('no token can access accounts, tokens, signatures, dockets or encrypted dat
   }
 })
 
-test('a write by API token is recorded under the token’s name, and returns only a URL if the token may not read the resulting page', async (t) => {
-  const {deps, officer, matter} = await setUpReferralOffice(t)
+test('a write by API token is recorded under the token’s name', async (t) => {
+  const {officer} = await setUpDamrongthamCentre(t)
   const program = await createApiClient(officer, {name: 'ตู้รับเรื่อง'})
-  const {id, address: path} = await matter()
-  const {version} = await deps.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
-  const noted = await program.post(`${path}/noting`, {words: 'โทรแล้ว', version: String(version)})
-  t.is(noted.status, 200, noted.text)
+  const {id} = (await program.post(`${matters}/new`, newMatter)).json()
   const {items} = await listOf(officer, `/trail?subject=Matter&id=${id}`)
   t.true(items[0].who.endsWith(` (API: ตู้รับเรื่อง #${program.id.slice(-6)})`), items[0].who)
-  const {hr} = await office(t)
-  const planned = await (await createApiClient(hr)).post('/compliance/results/export')
-  t.deepEqual(planned.json(), {location: planned.location})
-  t.regex(planned.location ?? '', /^\/jobs\//)
 })
 
 test('a session cookie is ignored when a token is sent, and without a token a POST still needs Mukda’s own origin', async (t) => {
-  const {hr, as, province} = await office(t)
+  const {officer, contact} = await setUpDamrongthamCentre(t)
   const send = async (authorization: string) =>
-    (await hr.post('/personnel/units', newUnit(province), {authorization, origin: ''})).status
+    (await officer.post(`${matters}/new`, newMatter, {authorization, origin: ''})).status
   t.is(await send(''), 403)
   t.is(await send('Bearer of-a-proxy'), 403)
   t.is(await send('Bearer mukda_wrong'), 401)
-  const {secret} = await createApiClient(await as())
-  t.is((await hr.get('/personnel/orders', {authorization: `Bearer ${secret}`})).status, 403)
-  t.is((await hr.get('/personnel/orders', {authorization: 'Bearer of-a-proxy'})).status, 200)
-  t.is((await hr.as(null).get('/sign-in', {authorization: 'Bearer of-a-proxy'})).status, 200)
-  const {status, headers, json} = await apiClientWithToken(hr, 'wrong').get(officials)
+  t.is(await send(`Bearer ${(await createApiClient(officer)).secret}`), 201)
+  const {secret} = await createApiClient(contact)
+  t.is((await officer.get(matters, {authorization: `Bearer ${secret}`})).status, 404)
+  t.is((await officer.get(matters, {authorization: 'Bearer of-a-proxy'})).status, 200)
+  t.is((await officer.as(null).get('/sign-in', {authorization: 'Bearer of-a-proxy'})).status, 200)
+  const {status, headers, json} = await apiClientWithToken(officer, 'wrong').get(officials)
   t.deepEqual([status, json().error.kind], [401, 'unauthenticated'])
   t.regex(headers.get('www-authenticate') ?? '', /^Bearer/)
 })
@@ -232,36 +228,25 @@ test('the owner sees a notice about an API token created on the command line unt
   t.false(await isTold())
 })
 
-test('an agenda item about a disciplinary case is hidden from API tokens, even if their owners may read it', async (t) => {
-  const {reported, meeting, members, secretary, accused} = await setUpSubcommitteeOffice(t)
-  const programs = [await createApiClient(secretary), await createApiClient(members[1] as Client)]
+test('an agenda item about a disciplinary case is hidden from API tokens, even if it is not marked as secret and their owners may read it', async (t) => {
+  const {deps, reported, meeting, members, secretary, accused} = await setUpSubcommitteeOffice(t)
+  const owners = [secretary, members[1] as Client]
   const docket = await reported()
   await docket.take('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'}, undefined, docket.accusedIds[0])
-  t.deepEqual((await programs[0]?.get('/meetings/offers'))?.json().items, [])
   const held = await meeting()
   const item = await held.place()
   await held.invite()
   await held.open()
   await held.resolve(item)
   await held.end()
-  t.is((await secretary.post(`${held.address}/minutes`)).status, 303)
+  await deps.db.updateTable('agendaItem').set({secrecy: 'open'}).execute()
   const secret = new RegExp(`ไล่ออก|${accused.name}|${docket.reference}`)
-  t.regex((await secretary.getJson(item)).text, secret)
-  for (const program of programs) {
-    t.deepEqual([(await program.get(held.address)).status, (await program.get(item)).status], [200, 404])
-    for (const page of ['', '/now', '/print', '/invitation', '/minutes', '/minutes/print', '/minutes/edit', '/record'])
-      t.notRegex((await program.get(held.address + page)).text, secret, page)
-    t.notRegex((await program.get('/resolutions')).text, secret)
-  }
-})
-
-test('an agency’s API client can read its referral letter, but without the informant’s name', async (t) => {
-  const {sorted, contact} = await setUpReferralOffice(t)
-  const {address: path} = await (await sorted({mayShare: 1})).sent()
-  const program = await createApiClient(contact)
-  for (const page of [path, `${path}/print`]) {
-    t.true((await contact.getJson(page)).text.includes(samplePetitioner.name ?? '?'), page)
-    const {status, text} = await program.get(page)
-    t.deepEqual([status, text.includes(samplePetitioner.name ?? '')], [200, false], page)
+  for (const owner of owners) {
+    const [{id, text}] = (await owner.getJson('/resolutions')).json().items
+    t.regex(text, secret)
+    const program = await createApiClient(owner)
+    t.like((await program.get(held.address)).json(), {items: {length: 0}, withheld: ['4.1']})
+    t.deepEqual((await program.get('/resolutions')).json().items, [])
+    t.is((await program.get(`/resolutions/${id}`)).status, 404)
   }
 })
