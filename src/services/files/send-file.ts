@@ -1,6 +1,5 @@
 import {Readable} from 'node:stream'
 import {type Deps, recordReadAccess} from '#core'
-import {forbidden} from '#lib'
 import {inlineMediaTypes} from '#lib/file-kinds'
 import type {Ctx} from '#web'
 import {readFileName, streamFileContent} from './file.actions.ts'
@@ -16,7 +15,6 @@ export async function sendFile(
   confidential: boolean,
   {name = readFileName(deps, file), asPdf}: {name?: string; asPdf?: Uint8Array} = {},
 ): Promise<void> {
-  if (file.sealed && ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
   if (confidential || file.sealed) await recordDownload(ctx, deps, file)
   const content = asPdf ? [asPdf] : streamFileContent(deps, file.id)
   sendContent(

@@ -131,7 +131,6 @@ async function isAskedToCompare(deps: Deps, {actor}: Caller, row: ComparisonTabl
  * is pending. This gives no access to restricted amounts and scores, or to the record itself.
  */
 async function loadComparisonAccess(deps: Deps, caller: Caller, row: ComparisonTable) {
-  if (caller.actor.token) return null
   const isTypist = row.recordedBy === caller.actor.accountId
   const candidacy = await assessCandidate(deps, caller, row)
   const isAsked = candidacy !== null && (await isAskedToCompare(deps, caller, row, candidacy.rank))

@@ -170,9 +170,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     ? await listCarryOverSourceMeetings(deps.db, caller.ability, [item.carriedFrom])
     : []
   const note =
-    reader.actor.accountId === null || caller.actor.token
-      ? undefined
-      : await findOwnItemNote(deps.db, item.id, reader.actor.accountId)
+    reader.actor.accountId === null ? undefined : await findOwnItemNote(deps.db, item.id, reader.actor.accountId)
   const details = {
     sitting,
     item,

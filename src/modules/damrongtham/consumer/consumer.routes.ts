@@ -154,7 +154,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const meetings = ofMeeting ? await listMediations(db, [id]) : []
   const subjectId = ofMeeting ? meetings.find(({round}) => String(round) === parseQueryParams(ctx).round)?.id : id
   if (!subjectId) throw notFound()
-  const mayName = dispute.mayName === 1 && petitionerKind !== 'secret' && !ctx.state.caller.actor.token
+  const mayName = dispute.mayName === 1 && petitionerKind !== 'secret'
   const name = mayName ? decryptPetitionerIdentity(keys, await loadPetitioner(db, id))?.name : null
   const fill = {buyer: name ?? dottedFillInLine, ...(name && {petitioner: name})}
   if (form) await showIssuedDocument(ctx, deps, form, subjectId, {fill})

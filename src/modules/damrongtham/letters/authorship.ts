@@ -1,6 +1,5 @@
 // Permissions for editing the wording of a matter's letters and for opening their scans.
 import {type Ability, type Caller, can, type Deps, type Reader} from '#core'
-import {forbidden} from '#lib'
 import type {DocumentAuthorAccess} from '#services/documents'
 import {loadPetitioner, matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -43,7 +42,6 @@ export async function requireMatterLetterEditor(
   matterId: string,
 ): Promise<Omit<DocumentAuthorAccess, 'href' | 'stage'>> {
   const matter = await matters.require(db, ability, matterId, 'edit')
-  if (actor.token) throw forbidden()
   const petitioners = await listJoinedPetitioners(db, keys, matter)
   const people = petitioners.filter(({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency')
   async function scanRefusal() {

@@ -13,7 +13,7 @@ export const informantFieldNames = ['name', 'address', 'phone', 'email'] as cons
  * informant's details.
  */
 export async function hasRevealedInformant({db, clock}: Deps, {ability, actor}: Caller, link: ReferralTable) {
-  if (actor.token || !can(ability, 'edit', referralSubject, link)) return false
+  if (!can(ability, 'edit', referralSubject, link)) return false
   if (!disclosesInformant(link, await loadReferralOriginalMatter(db, link))) return false
   return (await listReferralEntries(db, [link.id])).some(
     ({kind, accountId, onDay}) => kind === 'revealed' && accountId === actor.accountId && onDay === clock.today(),

@@ -48,7 +48,6 @@ export async function discloseInformantToAgency(
   origin: MatterTable,
 ): Promise<boolean> {
   const {caller} = ctx.state
-  if (caller.actor.token) return false
   const isDisclosed =
     can(caller.ability, 'answer', referralSubject, link) &&
     isReferralSentOrAnswered(link) &&
@@ -83,7 +82,7 @@ export async function showReferralLetter(ctx: Ctx, deps: Deps): Promise<void> {
  */
 async function restrictedScanNotes(ctx: Ctx, deps: Deps, link: ReferralTable): Promise<DocumentNote[]> {
   const {caller} = ctx.state
-  if (caller.actor.token || !can(caller.ability, 'edit', referralSubject, link)) return []
+  if (!can(caller.ability, 'edit', referralSubject, link)) return []
   const [request] = await listRecordDecisions(deps.db, referralSubject, link.id)
   if (!request || (await filesOfRecord(deps.db, 'Decision', request.id)).length === 0) return []
   const {scanRefusal} = await requireReferralLetterEditor(deps, deps.db, caller, link.id)

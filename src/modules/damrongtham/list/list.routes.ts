@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import {canSome, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {notFound} from '#lib'
 import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
 import {cleanText, fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes, show, translatorFor} from '#web'
@@ -47,7 +47,6 @@ async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
   const today = deps.clock.today()
   const canEdit = canSome(caller.ability, 'edit', matterSubject)
   if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : canEdit)) throw notFound()
-  if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')
   const params = person === null ? parseMatterListQuery(parseQueryParams(ctx)) : {}
   const source = matterListSource(deps.db, caller.ability, params, t)
   // The results of a search by petitioner have no URL that a sorting or grouping link could point to. Both features are

@@ -59,7 +59,7 @@ function decryptContact(keys: Keys, {id, contactSealed}: PermitRequestTable): st
 
 export function permitRequestPage(
   it: PermitCase,
-  {keys, keeps, lang, t}: {keys: Keys | null; keeps: boolean; lang: Lang; t: Translate},
+  {keys, keeps, lang, t}: {keys: Keys; keeps: boolean; lang: Lang; t: Translate},
 ) {
   const {request, manual, delays, today} = it
   const path = permitRequestPath(request.id)
@@ -73,7 +73,7 @@ export function permitRequestPage(
   const links = keeps ? availableStepLinks(permitSteps, it, 'permission', path, t) : []
   const facts = {
     applicant: request.applicant,
-    contact: keeps && keys ? decryptContact(keys, request) : null,
+    contact: keeps ? decryptContact(keys, request) : null,
     receivedOn: day(request.receivedOn),
     completeOn: day(request.completeOn),
     dueOn: day(request.dueOn),

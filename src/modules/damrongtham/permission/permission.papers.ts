@@ -35,13 +35,12 @@ const documentContext = (request: PermitRequestTable) => ({
 })
 
 /**
- * Loads an application that the caller may edit. API tokens are rejected, because a scan may show the applicant's
- * otherwise encrypted address.
+ * Loads an application that the caller may edit.
  * @throws Refusal not-found, forbidden
  */
-async function requireEditable(db: Reader, {ability, actor}: Caller, id: string) {
+async function requireEditable(db: Reader, {ability}: Caller, id: string) {
   const request = await permitRequests.require(db, ability, id, 'edit')
-  if (request.destroyedOn || actor.token) throw notFound()
+  if (request.destroyedOn) throw notFound()
   return {request, record: {subject: permitRequestSubject, subjectId: id, unitId: request.unitId}}
 }
 

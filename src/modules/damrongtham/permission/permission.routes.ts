@@ -283,7 +283,7 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
   ])
   const canEdit = can(caller.ability, 'edit', permitRequestSubject, request)
   const page = permitRequestPage(it, {
-    keys: caller.actor.token ? null : deps.keys,
+    keys: deps.keys,
     keeps: canEdit,
     lang,
     t: translatorFor(ctx),

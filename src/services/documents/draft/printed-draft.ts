@@ -73,8 +73,8 @@ export const compareSubmittedWithPrintout = (tx: Tx, deps: Deps, document: Pendi
 
 /**
  * Notes that a draft is printed, so that its wording no longer follows the office's default, and so that the form for
- * the signed paper offers the signer who was printed. Nothing is noted for JSON or an API token, and the draft is shown
- * even if nothing can be saved. No audit event is written, because it would reveal work on a secret record.
+ * the signed paper offers the signer who was printed. Nothing is noted for JSON, and the draft is shown even if
+ * nothing can be saved. No audit event is written, because it would reveal work on a secret record.
  * @param sheet the draft before any passage is filled in or withheld. The hash of its text is noted for the clean copy.
  * @returns the notes to show to the draft's authors
  */

@@ -6,8 +6,7 @@ import type {Ctx} from '#web'
 import {isDocumentJsonRequested} from '../show-document.ts'
 import {type DocumentAddress, saveDocumentDraft} from './draft.store.ts'
 
-export const isPrintoutNoted = (ctx: Ctx): boolean =>
-  !isDocumentJsonRequested(ctx) && !ctx.state.caller.actor.token && !hasClockJumped()
+export const isPrintoutNoted = (ctx: Ctx): boolean => !isDocumentJsonRequested(ctx) && !hasClockJumped()
 
 export const savePrintout = (
   ctx: Ctx,

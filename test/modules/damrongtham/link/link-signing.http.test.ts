@@ -3,7 +3,6 @@ import {referralApprovalKind} from '#modules/damrongtham/link/letter.proposal.ts
 import {referralLetterInput, setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 import {createLetterEditingActions} from '../../../support/modules/damrongtham/rewording.ts'
 import {buildNamedPdfUpload} from '../../../support/services/stored-files.ts'
-import {createApiClient} from '../../../support/services/tokens.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../../support/services/wording.ts'
 
 const scan = buildNamedPdfUpload('signed.pdf', 'scan')
@@ -111,7 +110,6 @@ test('the scan on an approval request opens only for the officer who has reveale
   await officer.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
   t.deepEqual(await opens(), [200, 404, 404])
   t.true((await officer.get(`${link.address}/print`)).text.includes(address))
-  t.true([403, 404].includes((await (await createApiClient(officer)).get(address)).status))
   await head.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
   await head.post(`${matter.address}/hiding`, {phrases: 'น้ำเซาะ', reason: 'เจ้าตัวขอ'})
   t.deepEqual(await opens(), [404, 200, 404])

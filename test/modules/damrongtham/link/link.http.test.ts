@@ -9,7 +9,6 @@ import {samplePetitioner} from '../../../support/modules/damrongtham/centre.ts'
 import {referralLetterInput, setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {createApiClient} from '../../../support/services/tokens.ts'
 
 const labels = {words: 'ซ่อมถนนแล้ว'}
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
@@ -164,13 +163,11 @@ test('`recordReferralEntry` rejects an answer from a user with read-only access 
   t.like(await t.throwsAsync(answering), {kind: 'forbidden'})
 })
 
-test('a read-only user cannot open a referral’s correction form, and an API token cannot search for a petitioner', async (t) => {
-  const {governor, officer, sorted} = await setUpReferralOffice(t)
+test('a read-only user cannot open a referral’s correction form', async (t) => {
+  const {governor, sorted} = await setUpReferralOffice(t)
   const link = await (await sorted()).sent()
+  t.is((await governor.get(link.address)).status, 200)
   t.is((await governor.get(`${link.address}/correct`)).status, 403)
-  const search = ['/damrongtham/matters', {person: 'บัว'}] as const
-  t.is((await officer.postJson(...search)).status, 200)
-  t.is((await (await createApiClient(officer)).post(...search)).status, 403)
 })
 
 test('a read-only user cannot open a referral’s answer form', async (t) => {

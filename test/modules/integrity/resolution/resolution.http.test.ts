@@ -4,7 +4,6 @@ import {insertTestCommittee} from '../../../support/modules/committee/committees
 import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {setUpSubcommitteeOffice} from '../../../support/modules/committee/subcommittee.ts'
 import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
-import {createApiClient} from '../../../support/services/tokens.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
 const dismissal = {guilt: 'serious', penalty: 'ไล่ออก'}
@@ -165,13 +164,6 @@ test('an anti-corruption commission finding can be sent to the civil service sub
   t.deepEqual(listInvalidFields(await step('sent-to-committee', covering)), ['to'])
   await insertTestCommittee(deps, province)
   t.is((await step('sent-to-committee', covering)).status, 200)
-})
-
-test('the secretary sees a docket’s agenda proposal, but not through an API token', async (t) => {
-  const {reported, secretary} = await setUpSubcommitteeOffice(t)
-  await (await reported()).take('sent-to-committee', covering)
-  t.is((await secretary.getJson('/meetings/offers')).json().total, 1)
-  t.is((await (await createApiClient(secretary)).get('/meetings/offers')).json().total, 0)
 })
 
 test('the docket records a defeated committee motion as defeated, and shows the new meeting number after that number is corrected', async (t) => {

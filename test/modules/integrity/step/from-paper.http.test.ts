@@ -12,7 +12,6 @@ import {
 } from '../../../support/services/disciplinary-decisions.ts'
 import {enterExistingCase, signedScanUpload, testSignerName} from '../../../support/services/moving-in/case.ts'
 import {setUpEmptyInstallation} from '../../../support/services/new-office.ts'
-import {createApiClient} from '../../../support/services/tokens.ts'
 
 const dated = {onDay: '5/11/2569', letter: '2101/2569'}
 
@@ -74,9 +73,6 @@ test('auditors see only how late a backdated step was recorded, and nothing if t
   const [{name, href, cells}] = (await auditor.getJson('/recorded-later')).json().items
   t.deepEqual([name, href, cells[2].text, cells[3].text], ['เรื่องลับ', '', '71', 'ไม่เปิดเผย'])
   t.deepEqual((await concerned.getJson('/recorded-later')).json().items, [])
-  const program = await createApiClient(auditor)
-  for (const path of ['/recorded-later', '/recorded-later/export.xlsx'])
-    t.is((await program.get(path)).status, 403, 'no token reads the list')
 })
 
 test('a step recorded from paper requires a valid date, number, signer and scan', async (t) => {
