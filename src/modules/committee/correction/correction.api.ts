@@ -27,6 +27,14 @@ const correctRecord = formOperation({
   present: readMeeting,
 })
 
+const reopenMeeting = formOperation({
+  path: `${meetingPath(':id')}/reopening`,
+  summary: 'Reopen a meeting that has ended, failed or been cancelled',
+  body: {reason},
+  answer: meetingAnswer,
+  present: readMeeting,
+})
+
 export const correctionOperations = [
   correctRecord,
   formReadOperation({
@@ -34,11 +42,6 @@ export const correctionOperations = [
     summary: 'The times and attendance of an ended meeting, and the choices for correcting them',
     write: correctRecord,
   }),
-  formOperation({
-    path: `${meetingPath(':id')}/reopening`,
-    summary: 'Reopen a meeting that has ended, failed or been cancelled',
-    body: {reason},
-    answer: meetingAnswer,
-    present: readMeeting,
-  }),
+  reopenMeeting,
+  formReadOperation({path: reopenMeeting.path, summary: 'The form that reopens a meeting', write: reopenMeeting}),
 ]

@@ -26,7 +26,9 @@ export const callCommittee: ApiCalls = async ({t, deps, nobody, as}) => {
   await program.postMeetingsByIdRecord(id, {opened: '09:30', ended: '11:45', reason: 'บันทึกเวลาผิด'})
   t.is((await program.getMeetingsByIdRecord(id)).form.fields.ended.value, '11:45')
   // The undecided item has moved to the next meeting's agenda, so the reopening asks before it takes the item back.
-  const reopen = (answers = {}) => program.postMeetingsByIdReopening(id, {reason: 'ปิดประชุมผิด', answers})
+  const {form} = await program.getMeetingsByIdReopening(id)
+  const reopen = (answers = {}) =>
+    program.postMeetingsByIdReopening(id, {version: form.version, reason: 'ปิดประชุมผิด', answers})
   const {questions} = (await reopen().catch(({data}: {data: object}) => data)).error
   t.is((await reopen({[questions[0].id]: 'yes'})).state, 'open')
   t.regex(await new Response(await program.getMeetingsByIdPackPdf(id)).text(), /^%PDF-/)
