@@ -78,7 +78,8 @@ export async function fillForm(deps: Deps, ctx: Ctx, url: string, sent: Record<s
       values = {...stored, ...changed, ...toFormBody({submission, baseline, version: version ?? current.version})}
       for (const {name, kind} of current.visible) if (kind === 'checkboxes' && values[name] === '') values[name] = []
       const isNew = ([name, value]: [string, unknown]) =>
-        !['', 'no', String(stored[name])].includes(String(value)) && String(sent[name]) !== String(stored[name])
+        !['', 'no', String(stored[name])].includes(String(value)) &&
+        (sent[name] === undefined || String(sent[name]) !== String(stored[name]))
       const problems = Object.entries(changed)
         .filter(isNew)
         .flatMap(([name]) => findReasonToIgnore(current, name, values) ?? [])
