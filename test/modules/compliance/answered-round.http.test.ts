@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {addDays} from '#thai'
 import {submitWithScan} from '../../support/modules/audit/audit-paper.ts'
+import {createApiClient} from '../../support/services/tokens.ts'
 import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
 import {rows as centre} from '../../sweeps/duties/rows/centre.ts'
 import {rows as findings} from '../../sweeps/duties/rows/findings.ts'
@@ -51,6 +52,20 @@ for (const duty of [followUp, report, delay]) {
     t.deepEqual([status, text.includes('roundCountsFrom')], [200, false])
   })
 }
+
+for (const [duty, step, fieldsOn] of [
+  [followUp, 'follow-ups', (onDay: string) => ({onDay, words: 'ติดตามแล้ว'})],
+  [report, 'source-reply', (sentOn: string) => ({sentOn, letter: 'มห 1/3'})],
+] as const)
+  test(`${duty.rule}: a program selects the round with \`roundCountsFrom\``, async (t) => {
+    const {owner, deadline, link, states} = await skippedRounds(t, duty)
+    const path = (await link(3)).replace(/\?.*/, '')
+    t.true(path.endsWith(step))
+    const program = await createApiClient(owner, {lastDay: addDays(deadline(4), 30)})
+    const saved = await program.postJson(path, {...fieldsOn(deadline(3)), roundCountsFrom: deadline(2)})
+    t.is(saved.status, 201, saved.text)
+    t.is(await states(), 'past past met open due')
+  })
 
 for (const duty of [followUp, report])
   test(`${duty.rule}: the result for an occurrence that was fulfilled late links to the form that withdraws the late entry`, async (t) => {
