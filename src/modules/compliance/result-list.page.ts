@@ -136,26 +136,33 @@ function buildFilterChips(reading: ResultViewContext, filter: ResultFilter, unit
   }))
 }
 
-/** Builds the filter form. The search text, the unit and `rounds` are carried along as hidden fields. */
-function buildFilterForm({catalogue, lang, t, judged}: ResultViewContext, filter: ResultFilter) {
-  const rules = [...catalogue.rules.values()].map(({id, title}) => ({value: id, label: title[lang]}))
-  const authorities = [...new Set([...catalogue.rules.values()].map(getRuleIssuingAuthority))]
+/** Lists the options of the filters whose labels are not simply the messages of their values. */
+export function listResultFilterOptions({catalogue, lang, t, judged}: ResultViewContext) {
   // A yearly duty's deadline borrows the label of another subject, so the title of its rule tells the two apart.
   const subjects = [...judged.values()].map(({subject: {name, label}, borrows, duty}) => {
     const title = duty && borrows && catalogue.rules.get(duty.rule)?.title[lang]
     return {value: name, label: title ? `${label[lang]} · ${title}` : label[lang]}
   })
+  return {
+    outcome: ruleOutcomes.map((value) => ({value, label: outcomeText({outcome: value}, t) ?? ''})),
+    excepted: [{value: 'yes', label: t('resultFollowUp.excepted')}],
+    rule: [...catalogue.rules.values()].map(({id, title}) => ({value: id, label: title[lang]})),
+    subject: subjects,
+  }
+}
+
+/** Builds the filter form. The search text, the unit and `rounds` are carried along as hidden fields. */
+function buildFilterForm(reading: ResultViewContext, filter: ResultFilter) {
+  const {catalogue, t} = reading
+  const {outcome, excepted, rule, subject} = listResultFilterOptions(reading)
+  const authorities = [...new Set([...catalogue.rules.values()].map(getRuleIssuingAuthority))]
   const select = (name: string, label: string, options: {value: string; label: string}[]) =>
     ({name, kind: 'select', label, options, optional: true, blank: 'list.all'}) as const
   const form: FormModel = formModel(
     {
       submission: null,
       fields: [
-        select(
-          'outcome',
-          'compliance.outcome',
-          ruleOutcomes.map((value) => ({value, label: outcomeText({outcome: value}, t) ?? ''})),
-        ),
+        select('outcome', 'compliance.outcome', outcome),
         select(
           'missed',
           'compliance.missed.label',
@@ -166,8 +173,8 @@ function buildFilterForm({catalogue, lang, t, judged}: ResultViewContext, filter
           'compliance.progress.label',
           followUpProgressFilterValues.map((value) => ({value, label: t(`compliance.progress.${value}`)})),
         ),
-        select('excepted', 'resultFollowUp.exception', [{value: 'yes', label: t('resultFollowUp.excepted')}]),
-        select('rule', 'compliance.rule.one', rules),
+        select('excepted', 'resultFollowUp.exception', excepted),
+        select('rule', 'compliance.rule.one', rule),
         select(
           'authority',
           'compliance.source',
@@ -178,7 +185,7 @@ function buildFilterForm({catalogue, lang, t, judged}: ResultViewContext, filter
           'compliance.severity',
           ruleSeverities.map((value) => ({value, label: t(`rules.severity.${value}`)})),
         ),
-        ...(subjects.length > 1 ? [select('subject', 'compliance.subject', subjects)] : []),
+        ...(subject.length > 1 ? [select('subject', 'compliance.subject', subject)] : []),
       ],
     },
     filter,

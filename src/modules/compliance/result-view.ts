@@ -13,7 +13,7 @@ import {compliancePaths} from './addresses.ts'
 import {dutyPeriodFromId} from './calendar-duty/calendar-duty.ts'
 import {currentRuleCatalogue, type RuleCatalogueDeps, ruleCatalogueOnDate} from './catalogue.ts'
 import {parseGrounds} from './grounds.ts'
-import {isPastBreach, resultRecordUnitId} from './result.ts'
+import {isPastBreach, resultNeedsAction, resultRecordUnitId} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {displayedRuleFacts} from './rule-facts.ts'
 import {listRuleSubjects} from './rule-subject.ts'
@@ -113,6 +113,15 @@ function describeResult(rule: Rule, row: ResultRow, {lang, t}: ResultViewContext
   const leaves = version ? [version.applies ?? [], version.requires].flat().flatMap(listRuleComparisons) : []
   const isOutdated = evaluation.reasons.some(({fact}, index) => (leaves[index]?.fact ?? fact) !== fact)
   return isOutdated ? t('compliance.panel.awaited') : formatResultSentence(rule, evaluation, lang)
+}
+
+/** Says what to do about a result. Returns null if the result needs no action. */
+export function describeRemedy(reading: ResultViewContext, rule: Rule, row: ResultRow): string | null {
+  if (!resultNeedsAction(row)) return null
+  const missing = canSeeRuleValues(reading, rule, row) ? rebuildEvaluationFromResult(row).missing : null
+  // The rule's remedy is for a breach, and would mislead where only an answer is missing.
+  const lacksAnswer = missing && missing.facts.length > 0 && !missing.recordsBeginOn
+  return lacksAnswer ? reading.t('compliance.result.recordMissing') : rule.remedy[reading.lang]
 }
 
 /** One result as lists show it. */

@@ -19,6 +19,7 @@ import type {ResultRow} from './result-list.store.ts'
 import {
   buildResultItem,
   canSeeRuleValues,
+  describeRemedy,
   type ResultViewContext,
   rebuildEvaluationFromResult,
   toOutcomeView,
@@ -36,13 +37,10 @@ export function resultPage(
   row: ResultRow,
   past: readonly RuleResultHistoryTable[],
 ) {
-  const {catalogue, lang, t} = reading
+  const {catalogue, t} = reading
   const rule = catalogue.rules.get(row.ruleId) as Rule
   const item = buildResultItem(reading, row)
   const evaluation = canSeeRuleValues(reading, rule, row) ? rebuildEvaluationFromResult(row) : null
-  // The rule's remedy is for a breach, and would mislead where only an answer is missing.
-  const lacksAnswer = evaluation && evaluation.missing.facts.length > 0 && !evaluation.missing.recordsBeginOn
-  const remedy = lacksAnswer ? t('compliance.result.recordMissing') : rule.remedy[lang]
   return {
     ...item,
     title: item.heading,
@@ -62,7 +60,7 @@ export function resultPage(
     citation: buildCitationView(rule, reading),
     law: evaluation ? describeAppliedVersion(rule, evaluation, reading) : null,
     citedThen: formerCitation(deps, rule, row.since),
-    remedy: resultNeedsAction(row) ? remedy : null,
+    remedy: describeRemedy(reading, rule, row),
     staysInStatement: item.isPast && !resultNeedsAction(row),
     history: past.map((each) => ({
       id: each.id,

@@ -1,5 +1,4 @@
 import type {Ability, Deps} from '#core'
-import {orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {addDays, fiscalYearOf} from '#thai'
@@ -10,27 +9,22 @@ import {buildOutcomeCountsCard, loadComplianceResultCards} from './cards.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {loadCheckState} from './check.store.ts'
 import {buildResultFollowUpView} from './follow-up/follow-up.page.ts'
-import {
-  breachCoveredByExceptionCondition,
-  loadFollowUpStatusLookup,
-  resolveResultId,
-} from './follow-up/follow-up.store.ts'
+import {breachCoveredByExceptionCondition, loadFollowUpStatusLookup} from './follow-up/follow-up.store.ts'
 import {maxOverviewListRows, overviewDaysAhead, overviewPage} from './overview.page.ts'
 import {findResultResolutionLink} from './resolving-form.ts'
 import {resultPage} from './result.page.ts'
+import {maxPastResults, requireVisibleResult} from './result.read.ts'
 import {actionableOutcomes} from './result.ts'
 import {countVisibleResults, sumResultCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
 import {buildResultListSource} from './result-list.source.ts'
 import {
   countResults,
-  findResultRecordType,
   listResultHistory,
   listResults,
   listUpcomingResults,
   loadUnitNamesById,
   type ResultListQuery,
-  resultById,
 } from './result-list.store.ts'
 import {
   isCountLimited,
@@ -48,7 +42,7 @@ import {
   listOpenBreaches,
   subtractRepeatedRounds,
 } from './urgent-counts.store.ts'
-import {buildVisibleCurrentResultsCondition, buildVisibleResultsCondition} from './visible-results.store.ts'
+import {buildVisibleCurrentResultsCondition} from './visible-results.store.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
   router.get('/compliance', (ctx) => showOverview(ctx, deps))
@@ -113,13 +107,9 @@ async function loadList(ctx: Ctx, deps: Deps) {
   return list.complete({...page, records, makeFinding: hasSelection ? null : page.makeFinding})
 }
 
-const maxPastResults = 50
-
 async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  const id = (await resolveResultId(deps.db, idParam(ctx))) ?? idParam(ctx)
-  const {subject} = orNotFound(await findResultRecordType(deps.db, id))
-  const row = orNotFound(await resultById(deps.db, buildVisibleResultsCondition(deps.db, deps, ability, [subject]), id))
+  const row = await requireVisibleResult(deps, ability, idParam(ctx))
   const reading = buildResultViewContext(deps, ability, ctx.state.lang)
   const resolution = await findResultResolutionLink(deps, ctx.state.caller, reading, row)
   if (ctx.query.open === 'form' && resolution.mend) {

@@ -133,6 +133,12 @@ export const canSeeRuleResults = (db: Reader, deps: RuleCatalogueDeps, ability: 
  */
 export class ResultIdsCondition extends SqlCondition {}
 
+/** Adds a further condition to one that selects visible results. A list of IDs stays recognisable as such. */
+export function narrowVisibleResults(visible: SqlCondition, further: SqlCondition): SqlCondition {
+  const Condition = visible instanceof ResultIdsCondition ? ResultIdsCondition : SqlCondition
+  return new Condition(`(${further.text} and ${visible.text})`, valuesOf([further, visible]))
+}
+
 const maxIds = 500
 
 /**

@@ -207,6 +207,7 @@ export {
   type SuccessorUnit,
 } from './unit/unit.store.ts'
 export {exampleUnitsCsvUrl, isSubunitWithinOffice} from './unit/unit.ts'
+export {loadUnitChoices} from './unit/unit-choices.ts'
 export {
   type DirectoryUnit,
   loadUnitDirectoryOnDate,

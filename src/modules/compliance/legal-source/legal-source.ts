@@ -5,6 +5,16 @@ import {fileURLToPath} from 'node:url'
 import {z} from 'zod'
 import {once, readText} from '#lib'
 
+export const legalFactCertainties = [
+  'confirmed',
+  'confirmed-sister',
+  'partly-confirmed',
+  'practice',
+  'recalled',
+  'doubtful',
+  'design',
+] as const
+
 const text = z.string().trim().min(1)
 const bilingual = z.strictObject({th: text, en: text})
 const instrumentsSchema = z.record(text, text)
@@ -18,15 +28,7 @@ const factSchema = z.strictObject({
   statement: bilingual,
   instruments: z.array(text),
   clause: text.nullable(),
-  certainty: z.enum([
-    'confirmed',
-    'confirmed-sister',
-    'partly-confirmed',
-    'practice',
-    'recalled',
-    'doubtful',
-    'design',
-  ]),
+  certainty: z.enum(legalFactCertainties),
   sources: z.array(sourceSchema).min(1).nullable(),
 })
 

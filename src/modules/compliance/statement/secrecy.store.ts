@@ -84,6 +84,30 @@ export function nonSecretResultCondition(db: Reader, deps: RuleCatalogueDeps): S
   return compileSqlCondition(db, sql`(rule_result.rule_id not in (${secretRules}) and (${sql.join(parts, sql` or `)}))`)
 }
 
+/** The types of record that are not secret, but that no API token may read. */
+const recordsClosedToTokens: readonly Subject[] = ['SalaryRound', 'SalaryLine', 'DataRequest', 'DataBreach']
+
+/**
+ * Builds the SQL condition for the results that an API token may get. It leaves out the results of secret records and of
+ * `recordsClosedToTokens`. The deadline of a calendar duty reveals no such record.
+ */
+export function openToTokensCondition(db: Reader, {modules}: RuleCatalogueDeps): SqlCondition {
+  const subjects = listRuleSubjects(modules)
+  const closed = subjects.filter(
+    ({secret, record, duty}) => secret || (!duty && recordsClosedToTokens.includes(record)),
+  )
+  const parts = [
+    sql`rule_result.subject not in (${sql.join(['', ...closed.map(({subject}) => subject.name)])})`,
+    ...subjects
+      .filter(({record, duty}) => nonSecretRecordQueries[record] && !duty)
+      .map(
+        ({subject, record}) =>
+          sql`(rule_result.subject <> ${subject.name} or exists (${nonSecretRecordQueries[record]}))`,
+      ),
+  ]
+  return compileSqlCondition(db, sql`(${sql.join(parts, sql` and `)})`)
+}
+
 /**
  * The SQL condition for confidential compliance results, which belong in the compliance statement's secret annex. Pass
  * `among` to limit them to the results that a user may see.

@@ -1,5 +1,5 @@
 // The pages, documents and workbooks of the statement of compliance.
-import {can, type Deps, translator} from '#core'
+import {type Deps, translator} from '#core'
 import {findExpectedSigner, offerRequestSigners} from '#services/approvals'
 import {showDocument, showDraftDocument, showIssuedDocument} from '#services/documents'
 import {loadTimeline, toHistoryViewModel} from '#services/history'
@@ -9,35 +9,30 @@ import {
   createRecordByIdLoader,
   getPageViewerContext,
   type PageRouteRegistrar,
-  parseQueryParams,
   show,
   translatorFor,
 } from '#web'
-import {findRootUnitId} from '../office-parameter.store.ts'
-import {describeStatementState, editionPage} from './edition.page.ts'
+import {editionPage} from './edition.page.ts'
 import {editionRoutes} from './edition.routes.ts'
-import {listStatementEditions, statementEditions} from './edition.store.ts'
+import {statementEditions} from './edition.store.ts'
 import {
   editionPath,
   emptyStatementCommentary,
-  formatStatementEditionTitle,
-  parseStatementRemedies,
   type StatementEdition,
   statementDocumentType,
   statementSubject,
 } from './edition.ts'
-import {loadOfficeWideStatementFigures, loadStatementFiguresForUser, requireComplianceYear} from './figures.ts'
+import {requireComplianceYear} from './figures.ts'
 import {removedBreachesPage} from './removed.page.ts'
 import {buildSecretAnnex} from './secret-annex.ts'
 import {
   buildPrintedStatement,
   compareEditionWithRecords,
-  loadStatementEditionFigures,
   statementDocument,
   statementPrintViewName,
 } from './statement.paper.ts'
 import {buildStatementExtractOrAnnex, buildStatementText} from './statement-text.ts'
-import {sendStatementWorkbook} from './workbook.ts'
+import {exportStatementEdition, exportYearStatement, findReplacingEdition, loadYearStatement} from './year-statement.ts'
 
 const thai = translator('th')
 const editionRoute = editionPath(':id')
@@ -45,7 +40,7 @@ const editionRoute = editionPath(':id')
 export const statementRoutes: PageRouteRegistrar = (router, deps) => {
   const load = createRecordByIdLoader(deps, statementEditions, 'read')
   router.get('/compliance/years/:year/statement/print', (ctx) => printYear(ctx, deps))
-  router.get('/compliance/years/:year/statement.xlsx', (ctx) => exportYear(ctx, deps))
+  router.get('/compliance/years/:year/statement.xlsx', (ctx) => exportYearStatement(ctx, deps))
   router.get('/compliance/years/:year/removed', async (ctx) => {
     const period = await requireComplianceYear(deps, deps.db, ctx.params.year)
     show(
@@ -63,10 +58,10 @@ export const statementRoutes: PageRouteRegistrar = (router, deps) => {
     })
   })
   router.get(`${editionRoute}/print`, async (ctx) => printEdition(ctx, deps, await load(ctx)))
-  router.get(`${editionRoute}/export.xlsx`, async (ctx) => exportEdition(ctx, deps, await load(ctx)))
+  router.get(`${editionRoute}/export.xlsx`, async (ctx) => exportStatementEdition(ctx, deps, await load(ctx)))
   router.get(`${editionRoute}/annex/print`, async (ctx) => {
     const row = await createRecordByIdLoader(deps, statementEditions, 'inspect')(ctx)
-    const later = await findReplacement(deps, row)
+    const later = await findReplacingEdition(deps, row)
     const replacedBy = later && thai('statement.replacedBy', later.values)
     const {model, notes} = await buildSecretAnnex(deps, getPageViewerContext(ctx, deps), row, replacedBy)
     await showDocument(ctx, deps, statementPrintViewName, model, notes)
@@ -74,32 +69,8 @@ export const statementRoutes: PageRouteRegistrar = (router, deps) => {
   editionRoutes(router, deps)
 }
 
-/**
- * Chooses which compliance statement to show for the year in the URL. Users who may read the office's full statement
- * get its latest signed version, or the draft if none is signed. Other users get an extract limited to what they may
- * see. Anyone can request that extract with `?scope=own`.
- */
-async function loadYear(ctx: Ctx, deps: Deps) {
-  const {db} = deps
-  const {ability} = ctx.state.caller
-  const period = await requireComplianceYear(deps, db, ctx.params.year)
-  const unitId = (await findRootUnitId(db)) ?? ''
-  const isExtract = parseQueryParams(ctx).scope === 'own' || !can(ability, 'read', statementSubject, {unitId})
-  const editions = isExtract ? [] : await listStatementEditions(db, period.year)
-  const shown = editions.find(({state}) => state === 'signed') ?? editions[0]
-  return {
-    unitId,
-    isExtract,
-    edition: shown && (await statementEditions.require(db, ability, shown.id, 'read')),
-    readFigures: () =>
-      isExtract
-        ? loadStatementFiguresForUser(deps, ability, period)
-        : loadOfficeWideStatementFigures(deps, db, period.year),
-  }
-}
-
 async function printYear(ctx: Ctx, deps: Deps): Promise<void> {
-  const {unitId, isExtract, edition, readFigures} = await loadYear(ctx, deps)
+  const {unitId, isExtract, edition, readFigures} = await loadYearStatement(ctx, deps)
   if (edition) return printEdition(ctx, deps, edition)
   const figures = await readFigures()
   const office = await readSetting(deps.db, 'office.name', deps.clock.today())
@@ -128,32 +99,11 @@ async function printYear(ctx: Ctx, deps: Deps): Promise<void> {
   )
 }
 
-async function exportYear(ctx: Ctx, deps: Deps): Promise<void> {
-  const {isExtract, edition, readFigures} = await loadYear(ctx, deps)
-  if (edition) return exportEdition(ctx, deps, edition)
-  const t = translatorFor(ctx)
-  const figures = await readFigures()
-  await sendStatementWorkbook(ctx, deps, {
-    name: t(isExtract ? 'statement.extractTitle' : 'statement.title', {year: figures.year}),
-    status: t(isExtract ? 'statement.extractNotice' : 'statement.state.draft'),
-    figures,
-    remedies: {},
-  })
-}
-
-/** Finds the latest signed edition that replaces this one, and the values for the message that says so. */
-async function findReplacement({db}: Deps, {fiscalYear, edition}: StatementEdition) {
-  const later = (await listStatementEditions(db, fiscalYear)).find(
-    (each) => each.edition > edition && each.state === 'signed',
-  )
-  return later && {id: later.id, values: {edition: later.edition, day: later.signedOn ?? ''}}
-}
-
 async function printEdition(ctx: Ctx, deps: Deps, row: StatementEdition): Promise<void> {
   const t = translatorFor(ctx)
   const {id, state, unitId} = row
   const toSign = {matter: statementDocumentType, subjectId: id, unitId}
-  const later = await findReplacement(deps, row)
+  const later = await findReplacingEdition(deps, row)
   const differs = !later && (await compareEditionWithRecords(deps, deps.db, row, ctx.state.lang)).length > 0
   const since = [
     ...(later ? [{text: t('statement.replaced'), href: editionPath(later.id)}] : []),
@@ -165,16 +115,5 @@ async function printEdition(ctx: Ctx, deps: Deps, row: StatementEdition): Promis
     isProposed: state === 'proposed',
     since,
     ...(later && {stamp: thai('statement.replacedBy', later.values)}),
-  })
-}
-
-async function exportEdition(ctx: Ctx, deps: Deps, row: StatementEdition): Promise<void> {
-  const t = translatorFor(ctx)
-  const later = await findReplacement(deps, row)
-  await sendStatementWorkbook(ctx, deps, {
-    name: formatStatementEditionTitle(row, t),
-    status: [describeStatementState(row, t), ...(later ? [t('statement.replacedBy', later.values)] : [])].join(' · '),
-    figures: await loadStatementEditionFigures(deps, deps.db, row),
-    remedies: parseStatementRemedies(row),
   })
 }
