@@ -1,19 +1,15 @@
 // The pages that cover all duties: the year's overview, the monthly calendar and the list of late items.
-import {can, canSome, type Deps, runQueryWithCache} from '#core'
-import {notFound, orNotFound} from '#lib'
+import {can, canSome, type Deps} from '#core'
+import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, listPage, pageHead, type Routes, show, translatorFor} from '#web'
 import {buildOfficeCalendarMonths} from './calendar/calendar.ts'
-import {duties, findDutyProvinceId, formatDutyYearName} from './duty.store.ts'
+import {formatDutyYearName} from './duty.store.ts'
 import {dutiesPath, dutyItemPath, dutyItemSubject, dutyKinds, dutyPath, dutySubject} from './duty.ts'
-import {
-  type DutyItemSummary,
-  listDutyItemSummaries,
-  listDutyItemsDueBetween,
-  listOpenDutyItems,
-} from './item/summary.store.ts'
+import {type DutyItemSummary, listDutyItemsDueBetween, listOpenDutyItems} from './item/summary.store.ts'
 import {buildDutyItemRows, countDutyItemsByStatus, isDutyItemOverdue, isDutyItemUnowned} from './item/summary.ts'
+import {loadDutiesOfYear} from './overview.read.ts'
 import {adjacentYearLinks, dutyCalendarPath, dutyTabs, lateDutyItemsPath, readFiscalYearParam} from './tabs.ts'
 
 export function dutyOverviewRoutes(router: Routes, deps: Deps): void {
@@ -25,15 +21,12 @@ export function dutyOverviewRoutes(router: Routes, deps: Deps): void {
 async function loadOverview(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
-  const {db} = deps
   const today = deps.clock.today()
-  const unitId = orNotFound(await findDutyProvinceId(db, ability))
   const year = readFiscalYearParam(ctx, today)
-  const all = await runQueryWithCache(db, duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear'))
-  const kinds = dutyKinds.map(async (kind) => {
-    const duty = all.find((each) => each.kind === kind && each.fiscalYear === year)
-    const counts =
-      duty && !duty.destroyedOn ? countDutyItemsByStatus(await listDutyItemSummaries(db, duty.id), today) : null
+  const {unitId, opened, earlier} = await loadDutiesOfYear(deps.db, ability, year)
+  const kinds = dutyKinds.map((kind) => {
+    const duty = opened.find((each) => each.kind === kind)
+    const counts = duty?.items ? countDutyItemsByStatus(duty.items, today) : null
     const opens = !duty && can(ability, 'edit', dutySubject, {unitId, kind})
     const [tone, state] = duty ? (duty.closedOn ? ['good', 'closed'] : ['info', 'open']) : ['neutral', 'unopened']
     return {
@@ -47,14 +40,13 @@ async function loadOverview(ctx: Ctx, deps: Deps) {
       counts,
     }
   })
-  const earlier = all.filter(({fiscalYear, closedOn}) => fiscalYear < year && !closedOn)
   return {
     title: t('duty.ofYear', {year}),
     crumbs: [{label: t('duty.many'), href: null}],
     year,
     tabs: dutyTabs(ability, dutiesPath, t),
     years: adjacentYearLinks(dutiesPath, year),
-    kinds: await Promise.all(kinds),
+    kinds,
     earlier: earlier.map((duty) => ({
       label: formatDutyYearName(duty, t),
       note: null,

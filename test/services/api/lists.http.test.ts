@@ -21,6 +21,7 @@ const readers = {
   committee: 'secretary',
   performance: 'hr-head',
   damrongtham: 'centre-head',
+  duties: 'hr-head',
 } as const
 
 async function openProvince(t: ExecutionContext) {
