@@ -1,3 +1,5 @@
 import type {Operation} from '#services/api'
+import {agreementOperations} from './agreement/agreement.api.ts'
+import {reportOperations} from './report/report.api.ts'
 
-export const operations: Operation[] = []
+export const operations: Operation[] = [...agreementOperations, ...reportOperations]

@@ -9,7 +9,7 @@ type OpenItem = {label: string; note: string; href: string}
 export const maxUnfinishedWorkItems = 200
 const maxUnfolded = 8
 
-export function buildOpenWorkCard(id: string, title: string, all: readonly OpenItem[]) {
+export function buildOpenWorkCard<Item extends OpenItem>(id: string, title: string, all: readonly Item[]) {
   if (all.length === 0) return null
   const items = all.slice(0, maxUnfinishedWorkItems).map((item) => ({...item, tone: 'attention'}))
   const rows = items.slice(0, maxUnfolded)
@@ -21,10 +21,10 @@ export function buildOpenWorkCard(id: string, title: string, all: readonly OpenI
  * Loads the card of unfinished work from earlier years. Returns null unless `year` is the current fiscal year, so that
  * other years show only their own records.
  */
-export const loadPriorYearBacklogCard = async (
+export const loadPriorYearBacklogCard = async <Item extends OpenItem>(
   year: number,
   {today, t}: {today: Day; t: Translate},
-  read: () => Promise<OpenItem[]>,
+  read: () => Promise<Item[]>,
 ) => (year === fiscalYearOf(today) ? buildOpenWorkCard('earlier', t('list.earlier'), await read()) : null)
 
 /**

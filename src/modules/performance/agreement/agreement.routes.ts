@@ -12,9 +12,7 @@ import {
   type Ctx,
   formGroup,
   getPageViewerContext,
-  loadPriorYearBacklogCard,
   loadRecordPanels,
-  type PageViewerContext,
   parseQueryParams,
   type Routes,
   show,
@@ -29,31 +27,18 @@ import {type AgreementLevel, agreementFrameworks, agreementLevels, frameworkName
 import {loadIndicatorBaselines} from '../indicator/baseline.store.ts'
 import {findAgreementDraft} from '../indicator/indicator.actions.ts'
 import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
-import {listAgreementResults} from '../indicator/result.store.ts'
+import {listReadableResults} from '../report/report.read.ts'
 import {listAgreementReports} from '../report/report.store.ts'
-import {filterSubmittedResults} from '../report/report.ts'
-import {buildPendingReportsList} from '../report/waiting.ts'
 import {draftAgreement} from './agreement.actions.ts'
 import {newAgreementFields} from './agreement.fields.ts'
 import {agreementPage} from './agreement.page.ts'
-import {
-  countAgreements,
-  listAgreementYears,
-  listEarlierUnsignedAgreements,
-  searchAgreements,
-} from './agreement.store.ts'
-import {
-  agreementKinds,
-  agreementPath,
-  agreementSubject,
-  agreementsPath,
-  agreementTitle,
-  isPersonalAgreementLevel,
-} from './agreement.ts'
+import {countAgreements, listAgreementYears, searchAgreements} from './agreement.store.ts'
+import {agreementKinds, agreementPath, agreementSubject, agreementsPath, isPersonalAgreementLevel} from './agreement.ts'
 import {agreementFilterStates, agreementsPage} from './agreements.page.ts'
 import {createAgreementListSource} from './agreements.source.ts'
 import {listAgreementChanges} from './change.store.ts'
 import {loadRequestedAgreement} from './load-agreement.routes.ts'
+import {loadOutstandingWork} from './outstanding-work.ts'
 import {createAgreementPartyFinder} from './parties.ts'
 
 const pageSize = 50
@@ -152,7 +137,7 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   const isPresent = filter.fiscalYear === fiscalYearOf(reader.today)
   const open =
     isWhole && isPresent && agreed.length > 0
-      ? await loadOutstandingWork(deps, filter.fiscalYear, reader)
+      ? await loadOutstandingWork(deps.db, filter.fiscalYear, reader)
       : {waiting: null, earlier: null}
   const closing = agreed.includes(filter.fiscalYear)
     ? await findAgreementClosingUrl(deps.db, ability, filter.fiscalYear)
@@ -161,21 +146,6 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   const quickFilters = buildUnfinishedWorkLinks(open.waiting, open.earlier)
   return list.complete({...page, years: list.keptIn(page.years), ...open, quickFilters, closing})
 }
-
-const loadOutstandingWork = async ({db}: Deps, year: number, reader: PageViewerContext) => ({
-  waiting: await buildPendingReportsList(
-    db,
-    reader,
-    canSome(reader.ability, 'report', 'Agreement') ? 'report' : 'read',
-  ),
-  earlier: await loadPriorYearBacklogCard(year, reader, async () =>
-    (await listEarlierUnsignedAgreements(db, reader.ability, year)).map((row) => ({
-      label: agreementTitle(row),
-      note: reader.t(`agreement.state.${row.state}`),
-      href: agreementPath(row.id),
-    })),
-  ),
-})
 
 /**
  * Lists the active units and the types of agreement for which the user may create a draft. An official without a role
@@ -202,14 +172,13 @@ async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
   const indicators = await listAgreementIndicators(db, row.id)
   const draft = await findAgreementDraft(db, row)
   const reports = await listAgreementReports(db, row.id)
-  const results = await listAgreementResults(db, row.id)
   const read = await loadAgreementScoringData(db, reader.ability, {ids: [row.id]})
   const data = {
     row,
     scored: scoreAgreements(read, reader.today)[0],
     indicators,
     draft,
-    results: can(reader.ability, 'report', 'Agreement', row) ? results : filterSubmittedResults(results, reports),
+    results: await listReadableResults(db, reader.ability, row, reports),
     reports,
     outdated: read.outdated,
     changes: await listAgreementChanges(db, row.id),

@@ -8,9 +8,8 @@ import {choiceFilter, readFilters} from '#web/fields'
 import {buildPendingReportsList} from '../report/waiting.ts'
 import {type AgreementDashboardData, buildLastYearScoreCards, dashboardPage} from './dashboard.page.ts'
 import {dashboardDocument, dashboardSheet} from './dashboard.paper.ts'
-import {loadProvinceAgreementScores} from './province-scores.ts'
-import {scoreAgreements} from './scoring.ts'
-import {listRecentAgreementYears, loadAgreementScoringData} from './year.store.ts'
+import {loadOfficeAgreementScores, loadProvinceAgreementScores} from './province-scores.ts'
+import {listRecentAgreementYears} from './year.store.ts'
 import {dashboardPath, loadAgreementYearContext} from './year-context.ts'
 
 export function dashboardRoutes(router: Routes, deps: Deps): void {
@@ -47,8 +46,6 @@ export function dashboardRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const officeLevels = ['province', 'agency', 'group'] as const
-
 /**
  * Loads the scored office agreements of the requested year. The selected agreement is the one named in the URL, or else
  * the province's first.
@@ -56,10 +53,7 @@ const officeLevels = ['province', 'agency', 'group'] as const
 async function readDashboard(ctx: Ctx, deps: Deps) {
   const reader = await loadAgreementYearContext(ctx, deps)
   const {ability, today, year} = reader
-  const found = await loadAgreementScoringData(deps.db, ability, {year, levels: officeLevels})
-  const scored = scoreAgreements(found, today).sort(
-    (a, b) => officeLevels.indexOf(a.agreement.level as never) - officeLevels.indexOf(b.agreement.level as never),
-  )
+  const scored = await loadOfficeAgreementScores(deps.db, ability, year, today)
   const {of} = readFilters(parseQueryParams(ctx), {of: choiceFilter(scored.map(({agreement}) => agreement.id))})
   const chosen = scored.find(({agreement}) => agreement.id === of) ?? scored[0] ?? null
   const read: AgreementDashboardData = {scored, chosen, years: await listRecentAgreementYears(deps.db, ability)}

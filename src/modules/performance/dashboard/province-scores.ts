@@ -3,6 +3,16 @@ import {type Day, fiscalYearOf} from '#thai'
 import {isScoredAgreementSigned, type ScoredAgreement, scoreAgreements} from './scoring.ts'
 import {loadAgreementScoringData} from './year.store.ts'
 
+const officeLevels = ['province', 'agency', 'group'] as const
+
+/** Loads the scored agreements of a year that offices have made, those of the province first. */
+export async function loadOfficeAgreementScores(db: Reader, ability: Ability, year: number, today: Day) {
+  const found = await loadAgreementScoringData(db, ability, {year, levels: officeLevels})
+  return scoreAgreements(found, today).sort(
+    (a, b) => officeLevels.indexOf(a.agreement.level as never) - officeLevels.indexOf(b.agreement.level as never),
+  )
+}
+
 /**
  * Loads the province's scored agreements of the current fiscal year. Until a report on this year is due or submitted,
  * `lastYear` holds the previous year's signed agreements, because a year's final report arrives after it ends. Pass

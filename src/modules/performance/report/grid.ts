@@ -80,11 +80,22 @@ export function buildResultGrid(
       mayWait,
     }
   })
-  // To detect concurrent edits, add the agreement's edition number to the version numbers of the period's results.
-  // These numbers only increase, so any edit changes the sum.
-  const version = results.reduce((sum, row) => sum + (row.period === period ? row.version : 0), edition)
-  return {period, rows, results, version}
+  return {period, rows, results, version: calculateResultGridVersion(edition, period, results)}
 }
+
+/**
+ * Adds the agreement's edition number to the version numbers of the period's results, to detect concurrent edits.
+ * These numbers only increase, so any edit changes the sum.
+ */
+export const calculateResultGridVersion = (edition: number, period: number, results: readonly IndicatorResultTable[]) =>
+  results.reduce((sum, row) => sum + (row.period === period ? row.version : 0), edition)
+
+/**
+ * Returns the rows that a submission covers: all, unless `indicators` lists IDs, separated by commas. The API names its
+ * rows in this way, because saving a row as the form offers it can take a new figure from the lower agreements.
+ */
+export const selectResultGridRows = ({rows}: ResultGrid, indicators: unknown): ResultGridRow[] =>
+  indicators ? rows.filter(({indicator}) => String(indicators).split(',').includes(indicator.id)) : rows
 
 const pairRowsWithInput = ({rows}: ResultGrid, inputs: readonly ResultGridRowInput[]) =>
   rows.flatMap((row) => {

@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {conflict, forbidden} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
 import {commonPaperRecordFields, createSignerSuggestions} from '#services/from-paper'
 import {
@@ -12,14 +12,13 @@ import {
   type Routes,
   show,
 } from '#web'
+import {optionalText} from '#web/fields'
 import {buildAgreementCrumbs, formatShortAgreementTitle} from '../agreement/agreement-crumbs.ts'
-import {loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
 import {loadCascadedResults} from '../cascade/roll-up.store.ts'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
-import {listAgreementResults} from '../indicator/result.store.ts'
 import {indicatorResultSubject} from '../indicator/result.ts'
 import {buildResultGridFields, buildResultGridValues, buildResultGridView} from './grid.page.ts'
-import {listResultGridConfirmationPrompts, resultGridPath, validateResultGrid} from './grid.ts'
+import {listResultGridConfirmationPrompts, resultGridPath, selectResultGridRows, validateResultGrid} from './grid.ts'
 import {
   agreementReportFields,
   recordAgreementReportFromLetter,
@@ -31,6 +30,7 @@ import {
   withdrawVerification,
 } from './report.actions.ts'
 import {reportPage} from './report.page.ts'
+import {listReadableResults, loadRequestedReport} from './report.read.ts'
 import {listAgreementReports, loadResultGrid} from './report.store.ts'
 import {agreementReportPath, getReportProgress, hasReportingPeriodBegun} from './report.ts'
 
@@ -59,7 +59,8 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
     path: resultGridPath(':id', ':period'),
     async load(ctx: Ctx) {
       const {agreement, report} = await reportTo('report')(ctx)
-      return {agreement, report, grid: await loadResultGrid(deps.db, agreement, report.period)}
+      const grid = await loadResultGrid(deps.db, agreement, report.period)
+      return {agreement, report, grid, rows: selectResultGridRows(grid, ctx.state.body.indicators)}
     },
     async requireOpen({agreement, report}) {
       if (report.sentOn !== null) throw conflict('agreement.problem.reported')
@@ -68,22 +69,22 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
       )
         throw conflict('agreement.problem.periodToCome')
     },
-    fields: {rows: buildResultGridFields([])},
-    adapt: ({grid}) => ({rows: buildResultGridFields(grid.rows)}),
-    values: ({grid}) => buildResultGridValues(grid.rows),
+    fields: {rows: buildResultGridFields([]), indicators: field.hidden(optionalText(10_000))},
+    adapt: ({rows}) => ({rows: buildResultGridFields(rows)}),
+    values: ({rows}) => buildResultGridValues(rows),
     version: ({grid}) => grid.version,
     lead: ({agreement, report}, t) => ({name: formatShortAgreementTitle(agreement, t), months: report.period}),
     view: 'performance/report/grid',
-    async model({grid}, shown, ctx) {
+    async model({grid, rows}, shown, ctx) {
       const page = await shown.page()
       const reader = getPageViewerContext(ctx, deps)
       const files = await listFileViewsByRecord(
         deps,
         indicatorResultSubject,
-        grid.rows.flatMap(({result}) => result?.id ?? []),
+        rows.flatMap(({result}) => result?.id ?? []),
         reader.t,
       )
-      return {...page, rows: buildResultGridView(grid, page.form, files, reader)}
+      return {...page, rows: buildResultGridView({...grid, rows}, page.form, files, reader)}
     },
     check: ({rows = []}, {grid}) => validateResultGrid(grid, rows),
     questions: ({grid}, {rows}) => listResultGridConfirmationPrompts(grid, rows),
@@ -143,15 +144,6 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function loadRequestedReport(ctx: Ctx, deps: Deps) {
-  const agreement = await loadRequestedAgreement(ctx, deps)
-  const report = (await listAgreementReports(deps.db, agreement.id)).find(
-    ({period}) => period === Number(ctx.params.period),
-  )
-  if (!report) throw notFound()
-  return {agreement, report}
-}
-
 async function loadReportPage(
   ctx: Ctx,
   deps: Deps,
@@ -161,9 +153,8 @@ async function loadReportPage(
   const {agreement, report} = record
   const {db} = deps
   const reader = getPageViewerContext(ctx, deps)
-  const seesDrafts = can(reader.ability, 'report', 'Agreement', agreement)
   const indicators = await listAgreementIndicators(db, agreement.id)
-  const results = seesDrafts || report.sentOn !== null ? await listAgreementResults(db, agreement.id) : []
+  const results = await listReadableResults(db, reader.ability, agreement, [report])
   const progress = getReportProgress(report, indicators, results)
   const carriers = await loadCascadedResults(db, [agreement.id], report.period)
   return reportPage({...record, progress, indicators, results, carriers, formState}, reader)

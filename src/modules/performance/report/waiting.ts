@@ -6,6 +6,14 @@ import {agreementPath} from '../agreement/agreement.ts'
 import {listOverdueAgreementReports, listRecentOutdatedReports, listReportsToVerify} from './report.store.ts'
 import {agreementReportPath} from './report.ts'
 
+const labelByReason = {
+  outdated: 'agreement.outdated.badge',
+  unverified: 'agreement.waiting.unverified',
+  overdue: 'agreement.tile.reportsAbout',
+}
+
+type WaitingReason = keyof typeof labelByReason
+
 /**
  * Builds the list of outdated, unverified and overdue reports. `may` selects the overdue reports that the user may
  * submit (`report`) or may read (`read`).
@@ -24,15 +32,16 @@ export async function buildPendingReportsList(
   const ids = new Set([...outdated, ...unverified, ...unsent].map(({agreementId}) => agreementId))
   if (ids.size === 0) return null
   const names = await agreements.names(db, [...ids], lang)
-  const itemsOf = (rows: {agreementId: string; period: number}[], state: string, href = agreementReportPath) =>
+  const itemsOf = (rows: {agreementId: string; period: number}[], reason: WaitingReason, href = agreementReportPath) =>
     rows.map(({agreementId, period}) => ({
+      ...{agreementId, period, reason},
       label: names.get(agreementId) ?? '',
-      note: `${t('dashboard.period', {period})} · ${t(state)}`,
+      note: `${t('dashboard.period', {period})} · ${t(labelByReason[reason])}`,
       href: href(agreementId, period),
     }))
   return buildOpenWorkCard('waiting', t('agreement.waiting.title'), [
-    ...itemsOf(outdated, 'agreement.outdated.badge'),
-    ...itemsOf(unverified, 'agreement.waiting.unverified'),
-    ...itemsOf(unsent, 'agreement.tile.reportsAbout', (id) => `${agreementPath(id)}#reports`),
+    ...itemsOf(outdated, 'outdated'),
+    ...itemsOf(unverified, 'unverified'),
+    ...itemsOf(unsent, 'overdue', (id) => `${agreementPath(id)}#reports`),
   ])
 }
