@@ -14,10 +14,9 @@ import {
   translateSheet,
 } from '#services/lists'
 import {readSetting} from '#services/settings'
-import type {Lang} from '#thai'
 import {listExportGrantIds, listExportJobKinds, selectReadableExportIds} from './export.store.ts'
 
-export type ExportPayload = SpreadsheetExportParams & {form: ExportFileFormat; termsLang?: Lang}
+export type ExportPayload = SpreadsheetExportParams & {form: ExportFileFormat}
 
 const rowsPerProgressUpdate = 500
 
@@ -26,8 +25,8 @@ export const createExportJob =
   (sheetOf: SpreadsheetExportLoader): JobRunner =>
   async (deps, run) => {
     const {payload, caller, progress, signal} = run
-    const {form, termsLang = 'th', ...params} = payload as ExportPayload
-    const sheet = translateSheet(await sheetOf(deps, caller, params), termsLang, form)
+    const {form, ...params} = payload as ExportPayload
+    const sheet = translateSheet(await sheetOf(deps, caller, params), params.lang, form)
     let count = 0
     async function* rows() {
       for await (const row of sheet.rows) {

@@ -4,7 +4,6 @@ import {scheduleJob} from '#services/jobs'
 import {
   type ExportFileFormat,
   exportSheetFile,
-  getExportTermsLanguage,
   maxDirectExportRows,
   mediaTypes,
   type SpreadsheetExportLoader,
@@ -44,11 +43,7 @@ async function sendFile(
   form: ExportFileFormat,
 ): Promise<void> {
   const {caller, lang} = ctx.state
-  const sheet = translateSheet(
-    await sheetOf(deps, caller, {query: parseQueryParams(ctx), lang}),
-    getExportTermsLanguage(ctx.state),
-    form,
-  )
+  const sheet = translateSheet(await sheetOf(deps, caller, {query: parseQueryParams(ctx), lang}), lang, form)
   const taken = await exportSheetFile(deps, caller, sheet, {form, most: maxDirectExportRows})
   if (!taken) {
     ctx.status = 303
@@ -82,7 +77,6 @@ function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}:
         query: parseQueryParams({querystring: chosen.list}),
         form: chosen.form,
         lang,
-        termsLang: getExportTermsLanguage(ctx.state),
       }
       return {chosen, payload, name: (await sheetOf(deps, caller, payload)).name}
     },

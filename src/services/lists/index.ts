@@ -11,7 +11,6 @@ export {defineSimpleListPage} from './plain-list.ts'
 export {hasRefusedFilters, refuseFiltersOnPage} from './refused-filters.ts'
 export {
   type ExportFileFormat,
-  getExportTermsLanguage,
   maxDirectExportRows,
   mediaTypes,
   type SpreadsheetExport,

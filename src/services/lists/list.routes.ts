@@ -15,13 +15,7 @@ import {
 import {isSortOrGroupingParameter} from './arrangement.ts'
 import {describePrintedRows} from './printed-rows.ts'
 import {hasRefusedFilters} from './refused-filters.ts'
-import {
-  type ExportFileFormat,
-  getExportTermsLanguage,
-  type SpreadsheetExport,
-  streamSheetChunks,
-  translateSheet,
-} from './sheet.ts'
+import {type ExportFileFormat, type SpreadsheetExport, streamSheetChunks, translateSheet} from './sheet.ts'
 
 type Awaitable<T> = T | Promise<T>
 
@@ -110,7 +104,7 @@ export async function exportSheetFile(
 
 /** Sends the whole list as a workbook, and records that in the trail. */
 export async function sendSpreadsheetExport(ctx: Ctx, deps: Deps, sheet: SpreadsheetExport): Promise<void> {
-  const translated = translateSheet(sheet, getExportTermsLanguage(ctx.state), 'xlsx')
+  const translated = translateSheet(sheet, ctx.state.lang, 'xlsx')
   const taken = await exportSheetFile(deps, ctx.state.caller, translated, {form: 'xlsx'})
   if (taken) sendWorkbook(ctx, translated.name, taken.bytes)
 }

@@ -46,10 +46,6 @@ export const mediaTypes: Record<ExportFileFormat, string> = {
   csv: 'text/csv; charset=utf-8',
 }
 
-/** Returns the language of the stored terms in a workbook. A program with a token gets them as they are stored. */
-export const getExportTermsLanguage = ({caller, lang}: {caller: Caller; lang: Lang}): Lang =>
-  caller.actor.token ? 'th' : lang
-
 /**
  * Translates the stored Thai terms in a workbook for an English reader, as pages do. A CSV file is for programs, and a
  * sheet whose first heading is Thai is for an import or a Thai agency, so both keep their values.

@@ -17,7 +17,6 @@ import {
   setUpSalaryRoundOffice,
   submitWithOverrides,
 } from '../../support/modules/salary/salary.ts'
-import {createApiClient} from '../../support/services/tokens.ts'
 
 test('officials cannot see each other’s results, a unit head sees no amounts, and HR staff cannot edit their own increase', async (t) => {
   const office = await setUpSalaryRoundOffice(t)
@@ -51,7 +50,7 @@ test('officials cannot see each other’s results, a unit head sees no amounts, 
   }
 })
 
-test('the annex shows national IDs only to HR, records each view, and omits them for other users, API clients and the archive', async (t) => {
+test('the annex shows national IDs only to HR, records each view, and omits them for other users and the archive', async (t) => {
   const {deps, hr, governor, as, id: unitOf, round, order, issue} = await setUpSettledSalaryRound(t)
   const print = `${order}/print`
   const id = String(
@@ -68,8 +67,6 @@ test('the annex shows national IDs only to HR, records each view, and omits them
   t.deepEqual(await shownTo(hr), [true, true, true])
   const deputy = await as({roles: ['deputy-governor']})
   for (const other of [governor, deputy]) t.deepEqual(await shownTo(other), [false, false, false])
-  const program = await createApiClient(hr, {lastDay: '2027-06-01'})
-  t.like((await program.get(print)).json().increases[0], {nationalId: 'ไม่แสดง'})
   const events = await deps.db.selectFrom('event').selectAll().execute()
   t.is(events.filter(({type}) => type === 'personnel.order.revealed').length, 4)
   t.false(JSON.stringify([events, await deps.db.selectFrom('issuedPaper').selectAll().execute()]).includes(id))

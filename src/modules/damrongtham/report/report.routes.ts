@@ -10,7 +10,7 @@ import {
   signedDocumentPart,
   signedOriginalFields,
 } from '#services/documents'
-import {getExportTermsLanguage, listRoutes, translateTable} from '#services/lists'
+import {listRoutes, translateTable} from '#services/lists'
 import {readSetting, type UnrecordedPeriod} from '#services/settings'
 import {addMonths} from '#thai'
 import {
@@ -357,7 +357,7 @@ async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {
   const bytes = await writeWorkbook({
     sheet: t('centreReport.centre'),
     ...table,
-    ...translateTable(table, getExportTermsLanguage(ctx.state)),
+    ...translateTable(table, ctx.state.lang),
   })
   sendWorkbook(ctx, centreReportTitle(read.period, lang, t), bytes)
 }

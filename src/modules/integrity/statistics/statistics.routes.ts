@@ -2,7 +2,7 @@ import {type Deps, transact} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
-import {getExportTermsLanguage, translateTable} from '#services/lists'
+import {translateTable} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {endOfTime, fiscalYearOf} from '#thai'
 import {type Ctx, parseQueryParams, type Routes, sendWorkbook, show, translatorFor} from '#web'
@@ -134,7 +134,7 @@ async function sendFigures(ctx: Ctx, deps: Deps): Promise<void> {
     await writeWorkbook({
       sheet: String(read.year),
       ...sheet,
-      ...translateTable(sheet, getExportTermsLanguage(ctx.state)),
+      ...translateTable(sheet, ctx.state.lang),
     }),
   )
 }

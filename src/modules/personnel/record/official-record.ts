@@ -14,10 +14,10 @@ export const canPrintPersonnelRecord = (may: (field: string) => boolean): boolea
 
 /**
  * Whether the user may print the personnel record that goes to the new office of an official who transfers out. It
- * includes leave data, so it is not available with an API token.
+ * includes leave data.
  */
-export const canPrintTransferOutRecord = ({ability, actor}: Caller, row: {id: string; unitId: string}): boolean =>
-  !actor.token && can(ability, 'read', 'OfficialLeave', row)
+export const canPrintTransferOutRecord = ({ability}: Caller, row: {id: string; unitId: string}): boolean =>
+  can(ability, 'read', 'OfficialLeave', row)
 
 export const isUncancelledTransferOut = ({action, state}: {action: string; state: string}): boolean =>
   action === 'move-out' && state !== 'cancelled'

@@ -77,12 +77,9 @@ export async function loadOrderPayVisibility(
   return (what) => (what === salaryTotalsRedactionKey ? seen.size === people.size : seen.has(what))
 }
 
-/**
- * Decrypts the national IDs that the user may see in a salary round's annex, by placeholder key. Returns none for an
- * API token.
- */
-export async function revealOrderNationalIds({db, keys}: Deps, order: OrderTable, {ability, actor}: Caller) {
-  if (order.salaryRoundId === null || actor.token) return {}
+/** Decrypts the national IDs that the user may see in a salary round's annex, by placeholder key. */
+export async function revealOrderNationalIds({db, keys}: Deps, order: OrderTable, {ability}: Caller) {
+  if (order.salaryRoundId === null) return {}
   const revealed: Record<string, string> = {}
   await inBatches([...(await loadOrderOfficials(db, order))], async (people) => {
     await yieldToEventLoop()
