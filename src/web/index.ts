@@ -18,7 +18,6 @@ export {rowField} from './forms/field.ts'
 export {
   buildFormWidgets,
   type Fields,
-  flattenFormFields,
   type Input,
   parseFields,
   type VersionedInput,

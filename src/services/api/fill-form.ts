@@ -7,7 +7,6 @@ import {
   type Ctx,
   type FieldDefinition,
   findFormRequest,
-  flattenFormFields,
   getInitialFormValues,
   type OpenedForm,
   type RequestState,
@@ -98,9 +97,9 @@ export async function fillForm(deps: Deps, ctx: Ctx, url: string, sent: Record<s
   }
 }
 
-/** A form drops a field that it does not have for this record, or that it shows only with another choice. */
-function findReasonToIgnore({fields, visible}: OpenedForm, field: string, values: FormBody): Problem | null {
-  if (!flattenFormFields(fields).some(([name]) => name === field)) return {field, message: {key: 'api.notForRecord'}}
+/** A person cannot send a field that the form does not offer for this record, or shows only with another choice. */
+function findReasonToIgnore({visible, hidden}: OpenedForm, field: string, values: FormBody): Problem | null {
+  if (![...visible, ...hidden].some(({name}) => name === field)) return {field, message: {key: 'api.notForRecord'}}
   const {shownIf} = visible.find(({name}) => name === field) ?? {}
   if (!shownIf || !visible.some(({name}) => name === shownIf.field)) return null
   if ([values[shownIf.field]].flat().some((value) => shownIf.is.includes(value ?? ''))) return null

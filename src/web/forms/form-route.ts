@@ -7,7 +7,7 @@ import {validateFileKinds} from '#lib/file-kinds'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {type Page, redirectAfterChange, wantsJson} from '../rendering/page.ts'
-import type {Fields, ResolvedFields} from './field-set.ts'
+import type {Fields} from './field-set.ts'
 import type {FormFieldsWithStoredValues, FormMergeResult} from './merge.ts'
 
 /**
@@ -32,7 +32,7 @@ export type FormState = {
 /** The result of a saved form: the redirect location, the success message, and whether a record was created. */
 export type FormResult = {location: string; flash?: Message; created?: true}
 
-export type OpenedForm = FormFieldsWithStoredValues & {fields: ResolvedFields; version: number | undefined}
+export type OpenedForm = FormFieldsWithStoredValues & {version: number | undefined}
 
 /** Takes the place of the form's page when an API operation submits the form. */
 export type FormSender = {
