@@ -1,7 +1,9 @@
 import {deepStrictEqual, strictEqual} from 'node:assert'
 import {modules} from '#app/modules.ts'
+import {pluckIds} from '#lib'
 import {listTokenAreas} from '#services/api'
 import {findOperation} from '#services/api/find-operation.ts'
+import {withQuery} from '#web'
 import type {Client, TestResponse} from '../app.ts'
 
 export const defaultTokenInput = {
@@ -63,4 +65,13 @@ export async function createApiClient(owner: Client, fields: Partial<typeof defa
   const made = await owner.postJson('/account/tokens', {...defaultTokenInput, ...fields})
   if (made.status !== 201) throw new Error(made.text)
   return {...apiClientWithToken(owner, made.json().token), id: String(made.json().id)}
+}
+
+/** Reads all pages of a list's changes, and returns the ids of its items and of its removed records, each sorted. */
+export async function readChangedIds(program: ApiClient, path: string, changedSince: string) {
+  const pages = await readAllPages(program, withQuery(path, {changedSince}))
+  return {
+    items: pages.flatMap(({items}) => pluckIds(items)).sort(),
+    removed: pages.flatMap(({removed}): string[] => removed).sort(),
+  }
 }

@@ -163,6 +163,14 @@ export function calculateLeaveBalance(
   return balance(getPaidLeaveDays(person, kind, year, law))
 }
 
+/** Lists an official's balance of each leave type that has a yearly limit. */
+export const listLeaveBalances = (person: OfficialLeaveProfile, year: number, law: LeaveLaw) =>
+  limitedLeaveKinds.map((kind) => ({
+    kind,
+    ...calculateLeaveBalance(person, kind, year, law),
+    isRecorded: isLeaveUsageKnown(person, kind, year, law),
+  }))
+
 /** Returns the working days of sick or personal leave for which an official is paid in a fiscal year. */
 export function getPaidLeaveDays(
   person: Pick<OfficialLeaveProfile, 'personnelType' | 'enteredOn'>,

@@ -100,6 +100,10 @@ export function countLeaveDays(leave: Leave, calendar: Calendar, within?: LeaveD
 export const canCountLeaveDays = ({kind, fromDay, toDay}: Leave, calendar: Calendar): boolean =>
   !kindsCountedInWorkingDays.includes(kind) || (calendar.covers(fromDay) && calendar.covers(toDay))
 
+/** Counts the days of a leave against its limit, or returns null if the holidays of its year are missing. */
+export const countLeaveDaysIfKnown = (leave: Leave, calendar: Calendar): number | null =>
+  canCountLeaveDays(leave, calendar) ? countLeaveDays(leave, calendar) : null
+
 export const sumLeaveDays = (leaves: readonly Leave[], calendar: Calendar, within?: LeaveDateRange): number =>
   leaves.reduce((sum, leave) => sum + countLeaveDays(leave, calendar, within), 0)
 

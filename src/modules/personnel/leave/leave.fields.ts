@@ -84,7 +84,7 @@ export const leaveCancellationFields = {
 export type LeaveInput = Input<typeof leaveFields>
 type CountInput = Input<typeof leaveDayCalculatorFields>
 
-const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: CountInput): Leave => ({
+export const toLeaveSpan = ({kind, from, to, startsAtNoon, endsAtNoon}: CountInput): Leave => ({
   kind,
   fromDay: from,
   toDay: to ?? from,
@@ -97,7 +97,7 @@ const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: CountInput): Leave =
  * cleared, because the form only hides them.
  */
 export const toLeaveRuleColumns = (input: CountInput & Input<typeof leaveKindFields>) => ({
-  ...spanOf(input),
+  ...toLeaveSpan(input),
   birthOn: input.kind === 'paternity' ? input.birthOn : null,
   ceremonyOn: input.kind === 'ordination' ? input.ceremonyOn : null,
   spousePostedOn: input.kind === 'spouse' ? input.spousePostedOn : null,

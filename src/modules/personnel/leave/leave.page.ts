@@ -17,6 +17,7 @@ import {formatLeavePeriods, formatLeaveSpan} from './count.page.ts'
 import {canCountLeaveDays, countLeaveCalendarDays, countLeaveDays, withLeaveInterruptions} from './days.ts'
 import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
 import {type LeaveLaw, loadLeaveLaw} from './law.ts'
+import {loadLeaveFieldVisibility} from './leave.read.ts'
 import type {LeaveRow} from './leave.store.ts'
 import {isMedicalLeaveKind, leavePath, leavesPath, officialLeavePath} from './leave.ts'
 import {loadOfficialLeaveProfiles} from './person.store.ts'
@@ -28,14 +29,7 @@ import {
   validateLeaveWithinService,
 } from './person.ts'
 import {validateLeaveOverlap} from './validation.ts'
-import {
-  canCancelOwnLeave,
-  canDecideLeave,
-  canSeeLeaveReason,
-  hasLeavePermission,
-  isLeaveAwaitingDecision,
-  isLeaveCancellationApprover,
-} from './waiting.ts'
+import {canCancelOwnLeave, canDecideLeave, hasLeavePermission, isLeaveAwaitingDecision} from './waiting.ts'
 
 const tones = {waiting: 'attention', approved: 'good', refused: 'neutral', cancelled: 'neutral'} as const
 
@@ -74,7 +68,7 @@ async function loadLeaveContext(deps: Deps, caller: Caller, row: LeaveRow) {
     office: units.get(units.get(unitId)?.officeId ?? ''),
     law: await loadLeaveLaw(deps, deps.db),
     approver: await loadLeaveApproverTitle(deps, deps.db, {...row, unitId}, units),
-    seesReason: await canSeeLeaveReason(deps.db, caller, row, directory),
+    sees: await loadLeaveFieldVisibility(deps.db, caller, row, directory),
   }
 }
 
@@ -121,7 +115,7 @@ function warningsOf(person: OfficialLeaveProfile, row: LeaveRow, law: LeaveLaw, 
 
 export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang: Lang, t: Translate) {
   const {ability} = caller
-  const {directory, law, person, approver, seesReason, unit} = await loadLeaveContext(deps, caller, row)
+  const {directory, law, person, approver, sees, unit} = await loadLeaveContext(deps, caller, row)
   const day = (of: Day | null) => of && formatDay(of, lang, 'short')
   const link = (shown: boolean, end: string, icon: string, key = `leave.form.${end}.title`) =>
     shown ? [{label: t(key), href: `${leavePath(row.id)}/${end}`, icon}] : []
@@ -132,13 +126,12 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
   const [next = null, ...menu] = [
     ...link(isLeaveAwaitingDecision(row) && decides, 'decision', 'check'),
     ...link(isLeaveAwaitingDecision(row) && records && !decides, 'decision', 'check', 'leave.signed.title'),
-    ...link(hasPrintableLeaveForm(row) && seesReason, 'print', 'printer', 'leave.print'),
+    ...link(hasPrintableLeaveForm(row) && sees.reason, 'print', 'printer', 'leave.print'),
     ...link(cancels, 'cancellation', 'close', row.state === 'waiting' ? 'leave.withdrawal.title' : undefined),
     ...link(records && isActive, 'correction', 'pencil'),
     ...link(records, 'mistake', 'trash'),
   ]
   const noteOn = await loadSignerNotes(deps.db, [row.id], t)
-  const seesRemark = seesReason || isLeaveCancellationApprover(caller, row, directory)
   const results = isActive ? law.results(buildStoredLeaveFacts(person, row, law), lang) : []
   const [correction = null] = link(records, 'correction', 'pencil')
   const split = withLeaveInterruptions(row, person.leaves)
@@ -158,22 +151,21 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
     notices: [...noticesOf(row, law.calendar, lang, t), ...(isActive ? warningsOf(person, row, law, t) : [])],
     facts: [
       ...optionalFact(t('leave.field.unit'), unit?.label ?? null),
-      ...optionalFact(t('leave.field.reason'), row.reason && (seesReason ? row.reason : t('leave.reasonHidden'))),
+      ...optionalFact(t('leave.field.reason'), row.reason && (sees.reason ? row.reason : t('leave.reasonHidden'))),
       ...optionalFact(t('leave.field.birthOn'), day(row.birthOn)),
       ...optionalFact(t('leave.field.ceremonyOn'), day(row.ceremonyOn)),
       ...optionalFact(t('leave.field.spousePostedOn'), day(row.spousePostedOn)),
       ...optionalFact(t('leave.field.returnedFrom'), row.returnedFrom && t(`leave.returnedFrom.${row.returnedFrom}`)),
       ...optionalFact(
         t('leave.field.hasCertificate'),
-        row.hasCertificate !== null && seesReason ? t(row.hasCertificate ? 'layout.yes' : 'layout.no') : null,
+        row.hasCertificate !== null && sees.hasCertificate ? t(row.hasCertificate ? 'layout.yes' : 'layout.no') : null,
       ),
       ...optionalFact(t('leave.field.unpaidFrom'), day(row.unpaidFrom)),
       ...optionalFact(
         t('leave.field.isFullyPaid'),
         typeof row.isFullyPaid === 'number' ? t(row.isFullyPaid ? 'layout.yes' : 'layout.no') : null,
       ),
-      // The contact address during sick leave may be a hospital ward, so it is hidden like the reason.
-      ...optionalFact(t('leave.field.contact'), seesReason || !isMedicalLeaveKind(row.kind) ? row.contact : null),
+      ...optionalFact(t('leave.field.contact'), sees.contact ? row.contact : null),
       ...optionalFact(t('leave.field.standIn'), row.standIn),
       ...optionalFact(t('leave.field.askedOn'), day(row.askedOn)),
       ...optionalFact(t('leave.field.approver'), approver ?? t('leave.approver.department')),
@@ -182,7 +174,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       }),
       ...optionalFact(t('leave.field.signedAs'), row.signedAs && t(`leave.signedAs.${row.signedAs}`)),
       ...optionalFact(t('leave.field.decidedOn'), day(row.decidedOn)),
-      ...optionalFact(t('leave.field.remark'), row.remark && (seesRemark ? row.remark : t('leave.reasonHidden'))),
+      ...optionalFact(t('leave.field.remark'), row.remark && (sees.remark ? row.remark : t('leave.reasonHidden'))),
     ],
     law: results.map((result) => (result.outcome === 'undecided' ? {...result, fix: correction} : result)),
     met: results.filter(({isMet}) => isMet).length,

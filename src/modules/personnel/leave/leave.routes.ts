@@ -1,5 +1,5 @@
-import {can, type Deps, recordReadAccess, translator} from '#core'
-import {conflict, forbidden, notFound, orNotFound, Refusal} from '#lib'
+import {can, type Deps, translator} from '#core'
+import {conflict, forbidden, notFound, Refusal} from '#lib'
 import {showDocument} from '#services/documents'
 import {type SigningPolicy, signerWidget} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
@@ -24,11 +24,10 @@ import {
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {withCurrentApprovers} from './approver.ts'
 import {loadLeaveSigningAuthority} from './approver-signature.ts'
 import {buildLeaveRequestFacts} from './balance.ts'
 import {buildLeavePreview, formatLeaveSpan} from './count.page.ts'
-import {canCountLeaveDays, countLeaveCalendarDays, countLeaveDays, withLeaveInterruptions} from './days.ts'
+import {countLeaveCalendarDays, countLeaveDaysIfKnown, withLeaveInterruptions} from './days.ts'
 import {listLeaveApprovalWarnings} from './effects.ts'
 import {loadLeaveLaw} from './law.ts'
 import {cancelLeave, correctLeave, decideLeave, recordLeave, requestLeave, withdrawLeaveEntry} from './leave.actions.ts'
@@ -58,9 +57,10 @@ import {
   offerLeaveSigners,
   officialLeaveCrumbs,
 } from './leave.page.ts'
-import {findVisibleLeave, type LeaveRow, leaves, listUnreadLeaveRejections} from './leave.store.ts'
+import {recordLeaveView, requireOfficialLeaveProfile, requireVisibleLeave} from './leave.read.ts'
+import type {LeaveRow} from './leave.store.ts'
 import {leaveDayCalculatorPath, leavePath, leavesPath, officialLeavePath} from './leave.ts'
-import {leaveOverviewRoutes, requireOfficialLeaveProfile} from './overview.routes.ts'
+import {leaveOverviewRoutes} from './overview.routes.ts'
 import {loadOfficialLeaveProfiles} from './person.store.ts'
 import {findLastServiceBreak, omitLeaveFromProfile} from './person.ts'
 import {leaveTotalsRoutes} from './totals.routes.ts'
@@ -106,7 +106,7 @@ function countRoutes(router: Routes, deps: Deps): void {
     const isSeen = found && can(caller.ability, 'read', 'OfficialLeave', found)
     const person = isSeen && omitLeaveFromProfile(found, query.except)
     const split = request && withLeaveInterruptions(request, person ? person.leaves : [])
-    const counted = split && canCountLeaveDays(split, calendar) ? countLeaveDays(split, calendar) : null
+    const counted = split && countLeaveDaysIfKnown(split, calendar)
     const days =
       counted === null ? t('leave.problem.noHolidays') : t('leave.count.days', {counted, inARow: inARow ?? 0})
     const count = {
@@ -226,12 +226,10 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   /** Loads the leave named in the URL, with the user's permissions on it. */
   async function leaveOf(ctx: Ctx) {
     const {ability} = ctx.state.caller
-    const stored = orNotFound(await findVisibleLeave(deps.db, ability, String(ctx.params.id)))
-    const [row = stored] = await withCurrentApprovers(deps, deps.db, [stored])
+    const row = await requireVisibleLeave(deps, ability, String(ctx.params.id))
     const directory = await unitDirectory(deps.db)
     return {
       ...row,
-      asks: hasLeavePermission(ability, 'ask', row),
       cancels: canCancelOwnLeave(ability, row),
       records: hasLeavePermission(ability, 'record', row),
       decides: canDecideLeave(ability, row, directory),
@@ -261,9 +259,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   router.get(leaveRoutePath, async (ctx) => {
     const {caller, lang} = ctx.state
     const row = await leaveOf(ctx)
-    const unread = row.asks ? await listUnreadLeaveRejections(deps.db, row.officialId, deps.clock.now()) : []
-    if (unread.some(({subjectId}) => subjectId === row.id))
-      await recordReadAccess(deps, caller, async (tx) => leaves.tell(tx, row, 'viewed'))
+    await recordLeaveView(deps, caller, row)
     show(ctx, deps, 'personnel/leave/show', await leavePage(deps, caller, row, lang, translatorFor(ctx)))
   })
   router.get(`${leaveRoutePath}/print`, async (ctx) => {

@@ -36,7 +36,8 @@ export type LeaveKind = (typeof leaveKinds)[number]
 
 export const isMedicalLeaveKind = (kind: LeaveKind): boolean => ['sick', 'long-illness', 'duty-injury'].includes(kind)
 
-export type LeaveState = 'waiting' | 'approved' | 'refused' | 'cancelled'
+export const leaveStates = ['waiting', 'approved', 'refused', 'cancelled'] as const
+export type LeaveState = (typeof leaveStates)[number]
 
 /**
  * Who approves a leave: the head of the official's office, the head above a district office, the governor, or an

@@ -4,13 +4,7 @@ import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
 import {fact, type PageViewerContextWithActor, pageHead, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {
-  calculateLeaveBalance,
-  calculateVacationEntitlement,
-  calculateYearEndVacationLeft,
-  isLeaveUsageKnown,
-  limitedLeaveKinds,
-} from './balance.ts'
+import {calculateVacationEntitlement, calculateYearEndVacationLeft, listLeaveBalances} from './balance.ts'
 import {formatLeavePeriods} from './count.page.ts'
 import {countLeaveDays, splitLeaveAtInterruptions, withLeaveInterruptions} from './days.ts'
 import {listLeaveTotalContradictions} from './effects.ts'
@@ -73,11 +67,7 @@ async function buildYearSummary(
 ) {
   const {ability, t} = reader
   const rows = await listOfficialLeave(db, ability, person.id, getFiscalYearDateRange(year))
-  const balances = limitedLeaveKinds.map((kind) => ({
-    kind,
-    ...calculateLeaveBalance(person, kind, year, law),
-    isRecorded: isLeaveUsageKnown(person, kind, year, law),
-  }))
+  const balances = listLeaveBalances(person, year, law)
   return {
     year,
     carried: calculateVacationEntitlement(person, year, law).carried,

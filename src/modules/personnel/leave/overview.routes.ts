@@ -6,6 +6,7 @@ import {type Ctx, getPageViewerContext, pageHead, parseQueryParams, type Routes,
 import {readYearFilter} from '#web/fields'
 import {officialListPageSize} from '../official/list/list.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
+import {requireOfficialLeaveProfile} from './leave.read.ts'
 import {getFiscalYearDateRange, leavesPath, leaveYearPath, officialLeavePath} from './leave.ts'
 import {
   buildLeaveYearLinks,
@@ -23,23 +24,7 @@ import {
   loadLeaveYearRows,
   parseLeavePeopleFilter,
 } from './people.page.ts'
-import {loadOfficialLeaveProfiles} from './person.store.ts'
-import type {OfficialLeaveProfile} from './person.ts'
 import {leaveYearSource} from './year.source.ts'
-
-/**
- * Loads an official's leave records, by default for the route parameter `:official`.
- * @throws Refusal `not-found` if the user may not read them
- */
-export async function requireOfficialLeaveProfile(
-  ctx: Ctx,
-  {db}: Deps,
-  id = String(ctx.params.official),
-): Promise<OfficialLeaveProfile> {
-  const person = (await loadOfficialLeaveProfiles(db, [id])).get(id)
-  if (!person || !can(ctx.state.caller.ability, 'read', 'OfficialLeave', person)) throw notFound()
-  return person
-}
 
 export function leaveOverviewRoutes(router: Routes, deps: Deps): void {
   const yearOf = (ctx: Ctx) => readYearFilter(parseQueryParams(ctx)) ?? fiscalYearOf(deps.clock.today())

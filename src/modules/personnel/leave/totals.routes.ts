@@ -8,10 +8,10 @@ import {type Ctx, field, formGroup, getPageViewerContext, pageHead, type Routes,
 import {unitDirectory} from '../unit/unit-directory.ts'
 import type {LeaveDateRange} from './days.ts'
 import {listLeaveCompletenessDeclarations, loadHalfYearLeave, parseLeaveStatementAuthorIds} from './half-year.store.ts'
+import {requireOfficialLeaveProfile} from './leave.read.ts'
 import {findLeaveTotal} from './leave.store.ts'
 import {findFiscalHalfYear, leavesPath, leaveTotalsPath, officialLeavePath} from './leave.ts'
 import {canSeeOthersLeave, leaveTabs} from './overview.page.ts'
-import {requireOfficialLeaveProfile} from './overview.routes.ts'
 import {
   buildLeavePeopleTable,
   halfYearLeaveColumns,

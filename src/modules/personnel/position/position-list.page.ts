@@ -13,6 +13,7 @@ import {
   positionFilterNames,
   positionFilterToParams,
   positionListPageSize,
+  toPositionCursor,
 } from './position-list.ts'
 import type {PositionWithHolders} from './read-positions.ts'
 import type {PositionColumns} from './tables.ts'
@@ -55,10 +56,9 @@ export function positionsPage(
   const last = page.at(-1)?.row
   const fields = positionFilterToParams(filter)
   const path = withQuery(positionsPath, fields)
-  const key = filter.order === 'title' ? 'sortKey' : 'numberKey'
   const next =
     shown.length > positionListPageSize && last
-      ? withQuery(positionsPath, [...fields, ['after', encodeKeysetCursor({key: last[key], id: last.id})]])
+      ? withQuery(positionsPath, [...fields, ['after', encodeKeysetCursor(toPositionCursor(last, filter))]])
       : null
   const narrowed = positionFilterToParams({...filter, order: 'number'}).length > 0
   return {

@@ -5,6 +5,7 @@ import type {OfficialListParams} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
 import {positionOccupancyStatuses} from './position.ts'
 import {positionLevels, positionTypes} from './position-level.ts'
+import type {PositionTable} from './tables.ts'
 
 export const positionListPageSize = 50
 
@@ -49,6 +50,12 @@ export function positionFilterToParams(
   const all = Object.entries({q: text, unit, ministry, ...only, order: order === 'number' ? '' : order})
   return all.filter(([name, value]) => value !== '' && name !== without)
 }
+
+/** Returns the cursor of the page that follows a position. */
+export const toPositionCursor = (row: PositionTable, {order}: PositionFilter): KeysetCursor => ({
+  id: row.id,
+  key: order === 'title' ? row.sortKey : row.numberKey,
+})
 
 export const encodeKeysetCursor = ({key, id}: KeysetCursor): string => Buffer.from(`${id}${key}`).toString('base64url')
 

@@ -52,7 +52,7 @@ import {positionPath, positionsPath} from './position.ts'
 import {positionFilters, positionsPage, resolvePositionOccupancy} from './position-list.page.ts'
 import {positionsSource} from './position-list.source.ts'
 import {countPositions, listPositionMinistries} from './position-list.store.ts'
-import {decodeKeysetCursor, type KeysetCursor, positionListPageSize} from './position-list.ts'
+import {decodeKeysetCursor, type KeysetCursor, positionListPageSize, toPositionCursor} from './position-list.ts'
 import {
   type PositionWithHolders,
   parsePositionListRequest,
@@ -79,7 +79,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
       for (const each of some) yield cellsOf(each, directory, t)
       const last = some.at(-1)?.row
       if (!last || some.length < batchSize) return
-      from = {id: last.id, key: filter.order === 'title' ? last.sortKey : last.numberKey}
+      from = toPositionCursor(last, filter)
     }
   }
   async function* arrangedRows(arranged: PositionWithHolders[]) {

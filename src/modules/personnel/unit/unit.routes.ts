@@ -1,19 +1,17 @@
-import {type Ability, canSome, type Deps, type Translate} from '#core'
+import {canSome, type Deps, type Translate} from '#core'
 import {notFound, orNotFound, sumCounts} from '#lib'
 import {loadTimeline} from '#services/history'
 import {listRoutes, refuseFiltersOnPage} from '#services/lists'
 import {buildNormalisedSearchText, type Day, readThaiDate} from '#thai'
 import {type Ctx, idParam, loadRecordPanels, pageHead, type Routes, show, translatorFor, withQuery} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
-import {loadEnteredOfficialCounts} from '../official/entered.store.ts'
-import {resolveOfficialScope} from '../official/list/list.ts'
-import {isDepartedStatus} from '../official/official-status.ts'
 import {buildActingAppointmentsPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
-import {allUnits, findVisibleUnit, listUnitStates, listUnitsOnDate} from './unit.store.ts'
+import {allUnits, findVisibleUnit, listUnitStates} from './unit.store.ts'
 import {parentColumnByHierarchy, type Unit, type UnitHierarchy, unitHierarchies, unitsPath} from './unit.ts'
 import {sortSiblingUnits} from './unit-directory.ts'
 import {unitFormRoutes} from './unit-form.routes.ts'
+import {countVisibleStaff, loadOpenUnits, matchesUnitSearch} from './unit-list.ts'
 
 type UnitsParams = {tree: UnitHierarchy; on: Day | null; text: string}
 
@@ -116,7 +114,7 @@ function treeOf({units, people, asked: params}: UnitsPageData, t: Translate): Un
   const other = params.tree === 'belongs-to' ? 'reportsToId' : 'parentId'
   const nodeOf = (unit: Unit, depth: number): UnitNode | null => {
     const below = sortSiblingUnits(children.get(unit.id) ?? []).flatMap((child) => nodeOf(child, depth + 1) ?? [])
-    const isFound = sought === '' || buildNormalisedSearchText(unit.name, unit.abbreviation ?? '').includes(sought)
+    const isFound = matchesUnitSearch(unit, sought)
     if (!isFound && below.length === 0) return null
     const own = people ? (people.get(unit.id) ?? null) : null
     const elsewhere = unit[other] === unit[link] ? null : (byId.get(unit[other] ?? '')?.name ?? null)
@@ -183,31 +181,13 @@ async function loadUnits(ctx: Ctx, deps: Deps) {
     on,
     text: single(ctx.query.q).trim().slice(0, 255),
   }
-  const units =
-    on === null
-      ? (await allUnits(deps.db)).filter(({closedOn}) => closedOn === null)
-      : await listUnitsOnDate(deps.db, on)
-  const people = on === null ? await countVisibleStaff(deps, ability) : null
+  const {units, people} = await loadOpenUnits(deps, ability, on)
   const dayProblem = read && !read.ok ? t(read.problem.key, read.problem.values) : null
   const may = {open: canSome(ability, 'open', 'Unit') && units.length > 0, import: canSome(ability, 'import', 'Unit')}
   return unitsPage({units, people, asked: params, today, dayProblem, typedDay}, may, t)
 }
 
 const single = (value: string | string[] | undefined): string => (Array.isArray(value) ? value[0] : value) ?? ''
-
-/** Counts the serving staff of each unit whose people the user may see. Returns null if there is no such unit. */
-async function countVisibleStaff({db, clock}: Deps, ability: Ability): Promise<Map<string, number> | null> {
-  const {units} = resolveOfficialScope(ability, 'read')
-  if (units?.length === 0) return null
-  const {byUnit} = await loadEnteredOfficialCounts(db, clock.today())
-  const seen = units ?? (await allUnits(db)).map(({id}) => id)
-  return new Map(
-    seen.map((id) => {
-      const inService = (byUnit.get(id) ?? []).filter(({status}) => !isDepartedStatus(status))
-      return [id, sumCounts(inService.map(({officials}) => officials))]
-    }),
-  )
-}
 
 async function showUnit(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state

@@ -1,5 +1,5 @@
 import {canSome, type Deps, type Translate} from '#core'
-import {forbidden, pluckIds} from '#lib'
+import {pluckIds} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {
   applyListSortAndGrouping,
@@ -18,7 +18,7 @@ import {countOrderLines} from '../order.store.ts'
 import {appointNewcomerPath, formatOrderNumber, orderPath, orderStatusBadge, ordersPath} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
-import {orderBatchSize, ordersSource, readOrderBatches} from './list.source.ts'
+import {orderBatchSize, ordersSource, readOrderBatches, requireOrderReader} from './list.source.ts'
 import {countOrders, listOrderNumberYears, listOrders} from './list.store.ts'
 import {
   type OrderFilter,
@@ -216,10 +216,4 @@ export function orderListRoutes(router: Routes, deps: Deps): void {
     filters: (ctx) => filtersOf(ctx, deps),
     sheet: (ctx) => sheetOf(ctx, deps),
   })
-}
-
-function requireOrderReader(ctx: Ctx) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'Order')) throw forbidden()
-  return ability
 }

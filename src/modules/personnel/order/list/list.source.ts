@@ -1,7 +1,8 @@
 // The columns by which the list of orders can be sorted and counted.
-import type {Ability, Reader, Translate} from '#core'
-import {pluckIds} from '#lib'
+import {type Ability, canSome, type Reader, type Translate} from '#core'
+import {forbidden, pluckIds} from '#lib'
 import type {ListSource} from '#services/lists'
+import type {Ctx} from '#web'
 import {countOrderLines} from '../order.store.ts'
 import {orderStates} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
@@ -16,6 +17,12 @@ import type {OrderFilter} from './list.ts'
 type ListedOrder = OrderTable & {people?: number; isReinstatement?: boolean}
 
 export const orderBatchSize = 500
+
+export function requireOrderReader(ctx: Ctx) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Order')) throw forbidden()
+  return ability
+}
 
 /** Reads the orders that the reader may read and that pass a filter in batches, in the order of the filter. */
 export async function* readOrderBatches(db: Reader, ability: Ability, filter: OrderFilter) {

@@ -87,6 +87,10 @@ export function listOrders(
     .execute()
 }
 
+/** Lists those of these orders that match the filter, by ID. */
+export const listOrdersByIds = (db: Reader, ability: Ability, filter: OrderFilter, ids: string[]) =>
+  readInBatches(ids, (batch) => filtered(db, ability, filter).selectAll().where('id', 'in', batch).orderBy('id'))
+
 export async function countOrders(db: Reader, ability: Ability, filter: OrderFilter): Promise<number> {
   const {count} = await filtered(db, ability, filter)
     .select(({fn}) => fn.countAll<number>().as('count'))
