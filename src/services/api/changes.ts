@@ -11,7 +11,7 @@ import type {ValuesOf} from './read-request.ts'
 import {instant, text} from './shapes.ts'
 
 /**
- * Lists the ids of the records that have changed since an instant, in any order. It includes the withdrawn and deleted
+ * Lists the ids of the records that have changed since an instant, whatever the filters. It includes the withdrawn and deleted
  * records and those that have left the caller's reach, but none that the caller could never see.
  */
 export type ChangeSource<Request> = (request: Request, since: string) => Promise<Iterable<string>>
@@ -23,6 +23,13 @@ export type ChangeSource<Request> = (request: Request, since: string) => Promise
 const overlapMs = 10 * minuteMs
 
 const pageSize = 500
+
+/**
+ * The changed ids of the readings that are under way, so that only a first page searches for them. What changes during a
+ * reading comes with the next one.
+ */
+const idsOfReadings = new Map<string, string[]>()
+const maxReadings = 8
 
 /** A day stands for its midnight in Thailand. An unescaped plus sign in a query arrives as a space. */
 function toInstant(sent: unknown): unknown {
@@ -66,10 +73,17 @@ export async function readChangesPage<Request extends ApiRequest, Row extends {i
   const {db, clock} = request.deps
   const {changedSince: since = '', afterChange} = request.query as ValuesOf<typeof changesQuery>
   const [began = Date.parse(clock.now()), after = ''] = afterChange?.split('.') ?? []
-  const left = [...new Set(await listChangedIds(request, since))]
-    .filter((id) => id > after && idPattern.test(id))
-    .sort()
+  const key = `${request.actor.token?.id} ${request.ctx.path} ${since} ${began}`
+  const all =
+    (afterChange && idsOfReadings.get(key)) ||
+    [...new Set(await listChangedIds(request, since))].filter((id) => idPattern.test(id)).sort()
+  const left = all.filter((id) => id > after)
   const ids = left.slice(0, pageSize)
+  idsOfReadings.delete(key)
+  if (left.length > pageSize) {
+    if (idsOfReadings.size === maxReadings) idsOfReadings.delete(String(idsOfReadings.keys().next().value))
+    idsOfReadings.set(key, all)
+  }
   const rows = ids.length > 0 ? await readRows(ids) : []
   const listed = new Set(rows.map(({id}) => id))
   const restoreId = await findLastRestoreId(db)

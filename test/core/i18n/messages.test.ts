@@ -58,21 +58,21 @@ test('no message is empty or ends in a space', (t) => {
 })
 
 /**
- * The English words allowed in Thai messages: names of products, formats and file types. Messages about rule files are
- * exempt, because they quote identifiers.
+ * The English words allowed in Thai messages: names of products, formats and file types. Messages about rule files and
+ * API requests are exempt, because they quote identifiers.
  */
 const names = new Set(
   `Excel PowerPoint LibreOffice Writer Calc Impress Draw Linux Windows Word Office CSV JSON XML ZIP Unicode UTF PDF QR IP MB GB JPG PNG Node js GET POST English CIA CGIA TH Sarabun PUBLIC
   Google Calendar URL Outlook iPhone iPad Android LINE Safari iOS Chrome Edge Firefox
   SHA New GFMIS Thai e GP ITA OIT IIT EIT PMQA No Gift Policy DPIS SEIS systemd ReadWritePaths`.split(/\s+/),
 )
-const ofRuleFiles = /^rules\.(load|input)\./
+const quotingIdentifiers = /^(rules\.(load|input)|api)\./
 /** Matches text that is not prose: placeholders, email addresses, URLs, file extensions and input examples. */
 const notWords = /\{\{[^}]*\}\}|\$t\([^)]*\)|\S+@\S+|https?:\S*|\.[a-z]{3,4}\b|\s\/\w+|เช่น [^\u0e00-\u0e7f]+/g
 
 test('Thai messages contain no English words except the allowed names', (t) => {
   const wrong = flat(readMessageAreas('th'))
-    .filter(([key]) => !ofRuleFiles.test(key))
+    .filter(([key]) => !quotingIdentifiers.test(key))
     .flatMap(([key, text]) => (text.replace(notWords, '').match(/[A-Za-z]+/g) ?? []).map((word) => ({key, word})))
     .filter(({word}) => !names.has(word))
   t.deepEqual(wrong, [])

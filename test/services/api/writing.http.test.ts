@@ -24,7 +24,7 @@ async function openOffice(t: ExecutionContext) {
   const {unitId} = (await get(officials)).json().items[0]
   const find = (positionNumber: string) =>
     deps.db.selectFrom('official').selectAll().where('positionNumber', '=', positionNumber).execute()
-  const {submission: _, ...input} = {submission: '', ...newOfficialInput(8901, unitId)}
+  const input = newOfficialInput(8901, unitId)
   async function add(fields: object = {}) {
     const {id} = (
       await postJson(officials, {...input, phone: '042-111-111', email: 'a@office.example', ...fields})

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {addMs, pluckIds} from '#lib'
+import {insertMany} from '#core'
+import {addMs, newId, pluckIds} from '#lib'
 import {serve} from '../../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {newOfficialInput} from '../../../support/modules/personnel/official-form.ts'
@@ -79,4 +80,24 @@ test('`changedSince` gives a changed official, and names one who moved away or w
       [false, false],
     ],
   )
+})
+
+test('changes come in pages that hold each official once, and a restore since then is reported', async (t) => {
+  const {deps, program} = await openOffice(t)
+  const {db} = deps
+  const model = await db.selectFrom('official').selectAll().executeTakeFirstOrThrow()
+  const copies = Array.from({length: 700}, (_, nth) => ({...model, id: newId(), nationalIdIndex: `copy ${nth}`}))
+  await insertMany(db, 'official', copies)
+  const pages = await readAllPages(program, `${officials}?changedSince=2000-01-01`)
+  const stored = pluckIds(await db.selectFrom('official').select('id').execute())
+  t.deepEqual(pages.flatMap(({items}) => pluckIds(items)).sort(), stored.sort())
+  t.like(pages, {length: 3, 2: {nextChangedSince: pages[0].nextChangedSince, restoredAt: null}})
+  t.deepEqual(pluckIds((await program.get(pages[0].next)).json().items), pluckIds(pages[1].items), 'after the reading')
+  const event = await db.selectFrom('event').selectAll().executeTakeFirstOrThrow()
+  await db
+    .insertInto('event')
+    .values({...event, id: newId(), type: 'backup.file.restored'})
+    .execute()
+  t.truthy((await program.get(`${officials}?changedSince=${pages[0].nextChangedSince}`)).json().restoredAt)
+  t.is((await program.get(`${officials}?changedSince=2099-01-01`)).json().restoredAt, null)
 })
