@@ -7,7 +7,7 @@ import {isSheetConclusionOutdated, parseTickSheets} from '../../analytics/sampli
 import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {findAvailableReviewMethod, isReviewer} from '../programme/review-method.ts'
 import {runActionsCollectingErrors} from '../stage/compose.ts'
-import {assertNotApiToken, buildSignOnSaveCheckbox} from '../stage/sign-checkbox.ts'
+import {buildSignOnSaveCheckbox} from '../stage/sign-checkbox.ts'
 import {assertAuditorIndependent} from '../team/unimpaired.ts'
 import {addEvidence} from './evidence.actions.ts'
 import {loadWorkingPaperReviewParams} from './paper-review.ts'
@@ -142,7 +142,6 @@ export async function attachEvidenceAndSign(
       )
   })
   if (!sign) return
-  assertNotApiToken(tx)
   await signWorkingPaper(tx, engagementId, id, await workingPapers.locked(tx, id, null))
 }
 

@@ -26,7 +26,7 @@ import {
   isEngagementPlanDraft,
 } from '../engagement/engagement-plan.paper.ts'
 import {listTeamOnDate} from '../engagement/read-engagement.ts'
-import {assertNotApiToken, buildSignOnSaveCheckbox} from '../stage/sign-checkbox.ts'
+import {buildSignOnSaveCheckbox} from '../stage/sign-checkbox.ts'
 import {affirmIndependence, findPendingIndependenceAffirmation, independenceCheckbox} from '../team/team.actions.ts'
 import {copyProceduresPage, libraryProcedureOptions, maxLibraryProceduresShown} from './library.page.ts'
 import * as act from './procedure.actions.ts'
@@ -129,7 +129,6 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     version: () => 0,
     questions: ({file}, {dueOn}) => listDueDateQuestions(dueOn, file),
     async run(tx, {engagement: {id}}, {affirm, sign, further, ...input}, {version}) {
-      if (sign) assertNotApiToken(tx)
       if (affirm) await affirmIndependence(tx, id)
       await act.addProcedure(tx, id, {...input, version})
       for (const {what} of further)

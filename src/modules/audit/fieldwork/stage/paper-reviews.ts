@@ -9,7 +9,6 @@ import {listWorkingPaperEvidence, visibleWorkingPaper} from '../paper/working-pa
 import {workingPaperPath, workingPaperTextFields} from '../paper/working-paper.ts'
 import type {EngagementWithDetails} from '../programme/programme-loaders.ts'
 import {findAvailableReviewMethod} from '../programme/review-method.ts'
-import {assertNotApiToken} from './sign-checkbox.ts'
 import {getRecordForFormRow, type StageFormSection} from './stage-form.ts'
 
 export const awaitsReview = ({state, openNotes}: EngagementWorkingPaper): boolean =>
@@ -86,7 +85,6 @@ export async function reviewTickedPapers(
   {reviews, checklist}: Input<typeof paperReviewFields>,
 ): Promise<void> {
   for (const {key} of reviews.filter(({reviewed}) => reviewed)) {
-    assertNotApiToken(tx)
     const {engagementId, version} = getRecordForFormRow(papers, key)
     await reviewWorkingPaper(tx, engagementId, key, {version, note: null, checklist: checklist ?? []})
   }

@@ -29,7 +29,6 @@ import {
   prepareEngagement,
   teamAndScopeFields,
 } from './preparation.actions.ts'
-import {assertNotApiToken} from './sign-checkbox.ts'
 import {
   assertCombinedVersionUnchanged,
   buildDraftDocumentLinks,
@@ -170,10 +169,8 @@ function engagementRoutes(router: Routes, deps: Deps): void {
       const {engagement, file} = read
       await prepareEngagement(tx, deps, file, input)
       if (affirm) await affirmIndependence(tx, engagement.id)
-      if (approve) {
-        assertNotApiToken(tx)
+      if (approve)
         await reviewProgramme(tx, engagement.id, {note: null, checks: [], content: programmeFingerprint(file)})
-      }
       return input.notify
     },
     flash: (isNotified) => (isNotified ? 'engagement.said.notified' : 'stage.form.preparation.said'),

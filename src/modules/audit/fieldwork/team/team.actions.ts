@@ -12,7 +12,6 @@ import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements, findVisibleEngagement} from '../engagement/engagement.store.ts'
 import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
-import {assertNotApiToken} from '../stage/sign-checkbox.ts'
 import {impairments, listImpairments} from './impairment.store.ts'
 import {endDepartedMemberships} from './join-team.ts'
 import type {NewPeerReviewerInput, NewTeamMember} from './team.fields.ts'
@@ -277,7 +276,6 @@ export async function findPendingIndependenceAffirmation(
  * statement
  */
 export async function affirmIndependence(tx: Tx, id: string): Promise<void> {
-  assertNotApiToken(tx)
   const engagement = await lockOpenEngagement(tx, id, 'work', null)
   const member = await findPendingIndependenceAffirmation(tx.db, engagement, tx.actor, tx.today)
   if (!member) throw conflict('stage.independence.notOpen')

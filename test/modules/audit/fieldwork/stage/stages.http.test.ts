@@ -20,7 +20,6 @@ import {auditMeetingInput, procedureInput} from '../../../../support/modules/aud
 import {open, type Typed, wrongFields} from '../../../../support/modules/audit/stage-forms.ts'
 import {workingPaperInput} from '../../../../support/modules/audit/working-papers.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
-import {createApiClient} from '../../../../support/services/tokens.ts'
 
 /** Sets up an engagement and advances it to `state` through the individual step forms. */
 async function officeAt(t: ExecutionContext, state: EngagementState) {
@@ -131,14 +130,9 @@ test('a team member can affirm independence only once, and not after declaring a
   t.like((await readPageJson(chief, `${engagement}/team`)).members, [{affirmedOn: '2027-01-15'}, {affirmedOn: null}])
 })
 
-test('signing off while saving is rejected for API tokens and for incomplete work, and an auditor who signs off cannot review the same work', async (t) => {
+test('signing off while saving is rejected for incomplete work, and an auditor who signs off cannot review the same work', async (t) => {
   const {auditor, engagement} = await officeAt(t, 'fieldwork')
-  const program = await createApiClient(auditor.client)
   const paper = {...workingPaperInput, reference: 'A-1', sign: 'yes'}
-  const procedures = `${engagement}/programme/procedures`
-  t.is((await program.post(`${engagement}/papers`, paper)).status, 403)
-  for (const tick of ['sign', 'affirm'])
-    t.is((await program.post(procedures, procedureInput({officialId: idOf(auditor), [tick]: 'yes'}))).status, 403)
   t.deepEqual(wrongFields(await auditor.client.post(`${engagement}/papers`, {...paper, source: '', result: ''})), [
     'source',
     'result',
@@ -271,7 +265,6 @@ test('only the chief auditor submits the report, after the auditee has responded
   const reply = ofFinding({reply: 'ยืนยันข้อตรวจพบ'})
   const draft = await open(auditor, path)
   t.is((await draft.post({...texts, ...reply, propose: 'yes'})).status, 403)
-  t.is((await (await createApiClient(chief.client)).post(path)).status, 403)
   await draft.post(texts)
   const [order] = await orders()
   t.like(order, {what: 'ให้เรียกใบสำคัญและเรียกเงินคืน\n(ผู้รับผิดชอบ: หัวหน้ากลุ่มงานบัญชี)', byWhen: '2027-03-31'})
@@ -398,8 +391,6 @@ test('procedures without an auditor belong to the lead, and their programme take
   const {chief, engagement, deps} = await officeWithProgramme(t)
   const form = await open(chief, `${engagement}/preparation`)
   const approval = {letter: 'มห 1', approve: 'yes'}
-  const program = await createApiClient(chief.client)
-  t.is((await program.post(`${engagement}/preparation`, {...form.shown, ...approval})).status, 403)
   t.is((await form.post(approval)).status, 303)
   t.deepEqual(await deps.db.selectFrom('engagement').select('state').execute(), [{state: 'programme-approved'}])
   const {items} = await readPageJson(chief, `${engagement}/programme`)
