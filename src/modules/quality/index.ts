@@ -29,6 +29,7 @@ const auditUnitStaff = audienceWithPermission('improve', 'ImprovementAction')
 
 export const quality: Module = {
   name: 'quality',
+  api: {area: 'audit', operations: async () => (await import('./api.ts')).operations},
   abilities(define) {
     abilities(define)
     assessorAbilities(define)

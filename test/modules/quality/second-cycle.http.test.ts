@@ -12,11 +12,7 @@ import {
 } from '../../support/modules/audit/audit-plans.ts'
 import {submitWithTextFile} from '../../support/modules/audit/external-findings.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/modules/quality/assessments.ts'
-import {
-  assessorAppointmentInput,
-  setUpAssessmentWithAssessor,
-  setUpUnitUnderAssessment,
-} from '../../support/modules/quality/assessors.ts'
+import {assessorAppointmentInput, setUpAssessmentWithAssessor} from '../../support/modules/quality/assessors.ts'
 import {
   externalAssessmentInput,
   externalAssessmentsUrl,
@@ -165,16 +161,6 @@ test('each edit of a received report can add fifteen more recommendations, as th
   const page = await postAndAssertAccepted(t, chief, newReport, {...report, ...rows})
   await resubmitForm(t, chief, `${page}/received-report`, rows)
   t.is((await readPageJson(chief, page)).actions.length, 30)
-})
-
-test('an API client may omit `declaredOn`, unless the assessor’s declaration of independence is outdated', async (t) => {
-  const {chief, register} = await setUpUnitUnderAssessment(t)
-  const [recent, stale] = [await register(), await register({name: 'นายวิทยา แสงอรุณ', declaredOn: '5/1/2565'})]
-  for (const kind of ['ministry', 'comptroller-general']) {
-    const team = `${await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind}))}/assessors`
-    t.is((await chief.client.post(team, assessorAppointmentInput(stale))).status, 422)
-    t.is((await chief.client.post(team, assessorAppointmentInput(recent))).status, 303)
-  }
 })
 
 test('the assessor of a later assessment can open the earlier received report, but not its working files or notes', async (t) => {

@@ -35,15 +35,11 @@ async function lockExternalAssessment(tx: Tx, id: string): Promise<QualityAssess
 /**
  * Selects an assessor from the register. An assessor with an account gets access to the assessment and its sampled
  * engagements for the stated period.
+ * @returns the id of the selection
  * @throws Refusal invalid at the fields concerned: the assessor has a conflict of interest, lacks a qualification or is
  * already selected, or the account does not exist
  */
-export async function selectAssessor(
-  tx: Tx,
-  id: string,
-  input: AssessorSelectionInput,
-  {mayReuseDeclaration = false} = {},
-): Promise<void> {
+export async function selectAssessor(tx: Tx, id: string, input: AssessorSelectionInput): Promise<string> {
   const assessment = await lockExternalAssessment(tx, id)
   if (isAssessmentCompleted(assessment)) throw conflict('assessor.problem.completed')
   const assessor = await assessors.one(tx.db, tx.ability, input.assessorId)
@@ -52,15 +48,19 @@ export async function selectAssessor(
   const declaredOn = input.declaredOn ?? assessor.declaredOn
   const problems = [
     ...(await validateSelection(tx, assessment, {...assessor, declaredOn}, input)),
-    ...(await validateDeclaration(tx, {...input, assessmentId: id, declaredOn}, mayReuseDeclaration)),
+    ...(await validateDeclaration(tx, {...input, assessmentId: id, declaredOn})),
     ...account.problems,
   ]
   if (problems.length > 0) throw invalid(problems)
   const {accountName: _, fromDay, toDay, role, reason} = input
   const {id: assessorId, unitId, name, office} = assessor
   const part = {assessmentId: id, assessorId, unitId, role, reason, accountId: account.id, fromDay, toDay, declaredOn}
-  await assessorSelections.add(tx, part, 'assessor-selected', {after: {assessor: name, office}, reason})
+  const selectionId = await assessorSelections.add(tx, part, 'assessor-selected', {
+    after: {assessor: name, office},
+    reason,
+  })
   await syncAssessorAccess(tx, part, reason)
+  return selectionId
 }
 
 async function validateSelection(
@@ -153,14 +153,13 @@ async function validateDeclaration(
     fromDay,
     declaredOn,
   }: Pick<AssessmentAssessorTable, 'assessmentId' | 'assessorId' | 'fromDay' | 'declaredOn'>,
-  mayReuse = false,
 ): Promise<Problem[]> {
   if (declaredOn === null) return []
   if (declaredOn > tx.today) return [buildFieldError('declaredOn', 'assessor.problem.notYet')]
   const isUsed = (await selectionsOfAssessor(tx.db, assessorId)).some(
     (part) => part.assessmentId !== assessmentId && part.declaredOn === declaredOn,
   )
-  return (isUsed && !mayReuse) || declaredOn < addYears(fromDay, -1)
+  return isUsed || declaredOn < addYears(fromDay, -1)
     ? [buildFieldError('declaredOn', 'assessor.problem.oldDeclaration', {day: declaredOn})]
     : []
 }

@@ -156,10 +156,7 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
       return {assessorId: {options}, accountName: onPaper ? {help: 'assessor.help.accountOnPaper', optional: true} : {}}
     },
     values: () => ({role: 'member', fromDay: clock.today()}),
-    // Older API clients do not send `declaredOn`, the date of the assessor's declaration. They have no way to enter a
-    // new declaration, so let them reuse the one on record.
-    run: (tx, {id}, input, {ctx}) =>
-      selectAssessor(tx, id, input, {mayReuseDeclaration: ctx.state.body.declaredOn === undefined}),
+    run: (tx, {id}, input) => selectAssessor(tx, id, input),
     flash: 'assessor.said.selected',
   })
   async function loadPart(ctx: Ctx) {
