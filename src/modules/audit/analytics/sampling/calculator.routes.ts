@@ -1,155 +1,26 @@
-// The calculators for sample size and upper error limit, with their form fields and explained results.
-import {canSome, type Deps, type Translate} from '#core'
-import {forbidden, invalidField, type Problem, Refusal, sumCounts} from '#lib'
+// The pages of the calculators for sample size and upper error limit.
+import type {Deps} from '#core'
+import {type Problem, Refusal} from '#lib'
 import {
   buildFormWidgets,
   type Ctx,
   type Fields,
-  field,
   formModel,
   getPageViewerContext,
-  type Input,
   parseFields,
   parseQueryParams,
   type Routes,
   show,
-  wantsJson,
 } from '#web'
-import {buildFieldError, optionalText} from '#web/fields'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
-import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
 import {
-  defaultSamplingPlan,
-  readDecimal,
-  samplingCriteriaFields,
-  samplingPlanFields,
-  validateExpectedError,
-} from './plan.fields.ts'
-import {
-  calculateStringerBound,
-  calculateUpperErrorCount,
-  formatUpperBound,
-  maxSampleSize,
-  sampleSize,
-  samplingMeasures,
-  upperErrorLimitByDistribution,
-} from './statistics.ts'
-
-type Calculator<F extends Fields> = {
-  fields: F
-  check(input: Partial<Input<F>>): Problem[]
-  /**
-   * Calculates the result and its explanation.
-   * @throws Refusal invalid
-   */
-  calculate(input: Input<F>, t: Translate): {answer: {title: string; lines: string[]}}
-}
-
-const optional = {optional: true, help: true} as const
-const method = field.radios(samplingMeasures, 'sampling.measure')
-const population = field.integer(1, 1_000_000_000, optional)
-
-const sizeFields = {
-  method,
-  ...samplingCriteriaFields,
-  expected: samplingPlanFields.expected,
-  expectedDeviations: field.integer(0, maxSampleSize, optional),
-  population,
-}
-
-const sizeCalculator: Calculator<typeof sizeFields> = {
-  fields: sizeFields,
-  check: validateExpectedError,
-  calculate(input, t) {
-    const {method, confidence, tolerable, population} = input
-    const n = sampleSize(method, {...input, expected: input.expected ?? 0})
-    if (n === null) throw invalidField('tolerable', 'sampling.problem.tooMany', {most: maxSampleSize})
-    const basis = method === 'monetary' ? 'gamma' : population ? 'hypergeometric' : 'binomial'
-    const lines =
-      n === population
-        ? [t('sampling.size.whole')]
-        : [t('sampling.size.means', {confidence, tolerable}), t(`sampling.basis.${basis}`)]
-    return {n, answer: {title: t('sampling.size.answer', {n}), lines}}
-  },
-}
-
-const taints = optionalText(12_000)
-  .transform((text) => (text?.match(/[^\s,;]+/g) ?? []).map(readDecimal))
-  .refine((all) => all.length <= maxSampleItems && all.every((taint) => taint <= 1), {
-    message: 'sampling.problem.taints',
-    params: {most: maxSampleItems},
-  })
-
-const boundFields = {
-  method,
-  confidence: samplingCriteriaFields.confidence,
-  n: field.integer(1, 100_000),
-  deviations: field.integer(0, 100_000, optional),
-  population,
-  taints: field.custom({kind: 'text', ...optional}, taints),
-  distribution: field.radios(['binomial', 'poisson'], 'sampling.distribution', {optional: true}),
-}
-
-const boundCalculator: Calculator<typeof boundFields> = {
-  // `deviations` is not labelled optional, because the page shows it only for the method that requires it.
-  fields: {...boundFields, deviations: field.custom({kind: 'number', help: true}, boundFields.deviations.schema)},
-  check({method, n = Number.NaN, deviations, population, taints = []}) {
-    if (method === 'monetary' && deviations && taints.length === 0)
-      return [buildFieldError('deviations', 'sampling.problem.needsTaints')]
-    if (method === 'monetary') return taints.length > n ? [buildFieldError('taints', 'sampling.problem.aboveSize')] : []
-    return [
-      ...(deviations === null ? [buildFieldError('deviations', 'form.required')] : []),
-      ...(deviations && deviations > n ? [buildFieldError('deviations', 'sampling.problem.aboveSize')] : []),
-      ...(population && population < n ? [buildFieldError('population', 'sampling.problem.belowSize')] : []),
-    ]
-  },
-  calculate(input, t) {
-    const {projected, upper, items, basis} = calculateUpperLimit(input)
-    const values = {
-      confidence: input.confidence,
-      upper: formatUpperBound(upper),
-      projected: (projected * 100).toFixed(2),
-    }
-    const lines = [
-      t(`sampling.bound.${input.method}`, values),
-      ...(items === null ? [] : [t('sampling.bound.items', {items})]),
-      t('sampling.bound.compare'),
-      t(`sampling.basis.${basis}`),
-    ]
-    const answer = {title: t('sampling.bound.answer', values), lines}
-    return {upperPercent: upper * 100, projectedPercent: projected * 100, upperItems: items, answer}
-  },
-}
-
-function calculateUpperLimit({
-  method,
-  confidence,
-  n,
-  deviations,
-  population,
-  taints,
-  distribution,
-}: Input<typeof boundFields>) {
-  if (method === 'monetary') {
-    const upper = Math.min(
-      1,
-      calculateStringerBound(confidence, n, taints, upperErrorLimitByDistribution[distribution ?? 'binomial']),
-    )
-    return {projected: sumCounts(taints.filter((taint) => taint > 0)) / n, upper, items: null, basis: 'stringer'}
-  }
-  const k = deviations ?? 0
-  if (!population)
-    return {
-      projected: k / n,
-      upper: upperErrorLimitByDistribution.binomial(confidence, n, k),
-      items: null,
-      basis: 'binomial',
-    }
-  const items = calculateUpperErrorCount(confidence, n, k, population)
-  return {projected: k / n, upper: items / population, items, basis: 'hypergeometric'}
-}
-
-const path = '/audit/sampling'
+  assertMayUseCalculators,
+  boundCalculator,
+  type Calculator,
+  calculatorsPath,
+  sizeCalculator,
+} from './calculator.ts'
+import {defaultSamplingPlan} from './plan.fields.ts'
 
 const defaultValues = {
   method: 'attribute',
@@ -161,8 +32,8 @@ const defaultValues = {
  * Registers the sampling calculators. They store nothing, so their forms use GET and a result can be shared as a link.
  */
 export function samplingCalculatorRoutes(router: Routes, deps: Deps): void {
-  router.get(`${path}/size`, (ctx) => showCalculator(ctx, deps, 'size', sizeCalculator))
-  router.get(`${path}/bound`, (ctx) => showCalculator(ctx, deps, 'bound', boundCalculator))
+  router.get(`${calculatorsPath}/size`, (ctx) => showCalculator(ctx, deps, 'size', sizeCalculator))
+  router.get(`${calculatorsPath}/bound`, (ctx) => showCalculator(ctx, deps, 'bound', boundCalculator))
 }
 
 function showCalculator<F extends Fields>(
@@ -172,15 +43,15 @@ function showCalculator<F extends Fields>(
   {fields, check, calculate}: Calculator<F>,
 ) {
   const {ability, t} = getPageViewerContext(ctx, deps)
-  if (!canSome(ability, 'read', 'AuditUnit')) throw forbidden()
+  assertMayUseCalculators(ability)
   const query = parseQueryParams(ctx)
   const isSent = Object.keys(fields).some((field) => field in query)
-  let result: object = {answer: null}
+  let answer: object | null = null
   let problems: Problem[] = []
   try {
-    if (isSent) result = calculate(parseFields(fields, query, check), t)
+    if (isSent) answer = calculate(parseFields(fields, query, check), t).answer
   } catch (error) {
-    if (!(error instanceof Refusal) || wantsJson(ctx)) throw error
+    if (!(error instanceof Refusal)) throw error
     problems = error.problems
   }
   const other = name === 'size' ? 'bound' : 'size'
@@ -189,10 +60,10 @@ function showCalculator<F extends Fields>(
     title: t(`sampling.${name}.title`),
     lead: t(`sampling.${name}.lead`),
     ...fieldworkTabs('sampling', ability, t),
-    action: `${path}/${name}`,
-    other: {label: t(`sampling.${other}.title`), href: `${path}/${other}`},
+    action: `${calculatorsPath}/${name}`,
+    other: {label: t(`sampling.${other}.title`), href: `${calculatorsPath}/${other}`},
     form: formModel(definition, isSent ? query : defaultValues, problems, t),
-    ...result,
+    answer,
   }
   show(ctx, deps, 'audit/sampling/calculator', model, problems.length > 0 ? 422 : 200)
 }

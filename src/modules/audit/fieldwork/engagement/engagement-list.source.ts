@@ -1,18 +1,40 @@
-// The columns by which the engagements can be sorted and counted.
-import type {Reader} from '#core'
+// The engagements that a list covers, and the columns by which they can be sorted and counted.
+import {can, canSome, type Reader} from '#core'
+import {notFound} from '#lib'
 import type {ListSource} from '#services/lists'
 import type {PageViewerContext} from '#web'
-import {loadAgenciesOfYear} from '../../agencies.ts'
+import {auditUnitIds, loadAgenciesOfYear} from '../../agencies.ts'
+import {listOwnAuditUnits} from '../../own-unit.ts'
 import {engagementBadge, formatEngagementNumber} from './engagement.page.ts'
 import {
   type EngagementFilter,
   type ListedEngagement,
   listCarriedOverEngagements,
+  listEngagementFiscalYears,
   listEngagements,
 } from './engagement-list.store.ts'
-import {engagementStates, engagementsPageSize} from './engagements.page.ts'
+import {engagementStates, engagementsPageSize, readEngagementFilter} from './engagements.page.ts'
 
 type Row = ListedEngagement & {carriedFrom?: number}
+
+/**
+ * Finds the reader's audit units and reads the list's filter from a query. For a peer reviewer, the year defaults to the
+ * latest year with an engagement to review.
+ * @throws Refusal not-found
+ */
+export async function resolveEngagementList(
+  db: Reader,
+  {ability, today}: PageViewerContext,
+  query: Record<string, string>,
+) {
+  if (!canSome(ability, 'read', 'Engagement')) throw notFound()
+  const [unit] = await listOwnAuditUnits(db, ability, 'read', 'Engagement')
+  const unitIds = (await auditUnitIds(db)).filter((unitId) => can(ability, 'read', 'Engagement', {unitId}))
+  const {filter, before} = readEngagementFilter(query, today)
+  if (!unit && query.year === undefined)
+    filter.year = (await listEngagementFiscalYears(db, ability, unitIds))[0] ?? filter.year
+  return {unit, unitIds, filter, before}
+}
 
 export async function buildEngagementListSource(
   db: Reader,

@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Deps, type Translate} from '#core'
+import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {loadTimeline} from '#services/history'
 import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
@@ -16,11 +16,10 @@ import {
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {agencyOptions, auditUnitIds, listAuditableAgencies, loadAgenciesOfYear} from '../../agencies.ts'
+import {agencyOptions, listAuditableAgencies, loadAgenciesOfYear} from '../../agencies.ts'
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
 import {findOpenResponseDueDate} from '../../follow-up/finding/step/step.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
-import {listOwnAuditUnits} from '../../own-unit.ts'
 import {visibleAuditors} from '../../planning/auditor/auditor.store.ts'
 import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {
@@ -38,7 +37,7 @@ import {consultingAgreementFields, engagementPlanFields, specialEngagementFields
 import {engagementPage} from './engagement.page.ts'
 import {type EngagementRow, findEngagementIncludingDestroyed, listEngagementObjectives} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
-import {buildEngagementListSource} from './engagement-list.source.ts'
+import {buildEngagementListSource, resolveEngagementList} from './engagement-list.source.ts'
 import {
   listCarriedOverEngagements,
   listEngagementFiscalYears,
@@ -46,28 +45,15 @@ import {
   listUnopenedPlanItems,
   parseEngagementYears,
 } from './engagement-list.store.ts'
-import {engagementFilters, engagementsPage, engagementsPageSize, readEngagementFilter} from './engagements.page.ts'
+import {engagementFilters, engagementsPage, engagementsPageSize} from './engagements.page.ts'
 import {lastAuditPanels, suggestScopeFromLastAudit} from './last-audit.panel.ts'
 import {listEngagementApprovalRequests, readEngagementWithRelatedRecords} from './read-engagement.ts'
 import {isRescheduleLetterDue, rescheduleLetterPath} from './reschedule-letter.paper.ts'
 import {listUnfinishedEarlierAudits} from './still-open.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
 
-/**
- * Reads the list's filter from the request. For a peer reviewer, the year defaults to the latest year with an
- * engagement to review.
- */
-async function readListRequest(ctx: Ctx, deps: Deps) {
-  const {db} = deps
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'Engagement')) throw notFound()
-  const [unit] = await listOwnAuditUnits(db, ability, 'read', 'Engagement')
-  const unitIds = (await auditUnitIds(db)).filter((unitId) => can(ability, 'read', 'Engagement', {unitId}))
-  const {filter, before} = readEngagementFilter(parseQueryParams(ctx), deps.clock.today())
-  if (!unit && ctx.query.year === undefined)
-    filter.year = (await listEngagementFiscalYears(db, ability, unitIds))[0] ?? filter.year
-  return {unit, unitIds, filter, before}
-}
+const readListRequest = (ctx: Ctx, deps: Deps) =>
+  resolveEngagementList(deps.db, getPageViewerContext(ctx, deps), parseQueryParams(ctx))
 
 async function loadPage(ctx: Ctx, deps: Deps) {
   const {db} = deps

@@ -18,6 +18,8 @@ import {
   agencyFindingState,
   agencyFindingTones,
   agencyProgressPercent,
+  isAgencyStep,
+  readStepTextAsAgency,
   responsesPath,
 } from './notice.ts'
 import {canSubmitFindingResponse} from './response.actions.ts'
@@ -77,40 +79,16 @@ export type AgencyFindingPageData = {
   unanswered: {id: string}[]
 }
 
-/**
- * The types of follow-up step whose text the agency may read. For other types, the agency sees only that the step
- * happened.
- */
-const kindsWithText = new Set<FollowUpKind>([
-  'ordered',
-  'progress',
-  'done-returned',
-  'extension-asked',
-  'extension-granted',
-  'extension-refused',
-  'not-verified',
-  'closed',
-  'reopened',
-])
-
-/**
- * The types of follow-up step that the agency takes. These show the person's name, while auditors' steps show only the
- * audit unit.
- */
-const agencyStepKinds = new Set<FollowUpKind>(['progress', 'done-confirmed', 'done-returned', 'extension-asked'])
-
 function buildStepRow(row: FollowUpTable, files: ReadonlyMap<string, FileView[]>, {t}: PageViewerContext) {
   return {
     what: t(`followUp.kind.${row.kind}`),
-    who: agencyStepKinds.has(row.kind)
-      ? row.recordedByName
-      : t(isGovernorOrderEntry(row) ? 'report.one' : 'auditee.auditUnit'),
+    who: isAgencyStep(row) ? row.recordedByName : t(isGovernorOrderEntry(row) ? 'report.one' : 'auditee.auditUnit'),
     onDay: row.onDay,
-    words: kindsWithText.has(row.kind) ? row.words : null,
+    words: readStepTextAsAgency(row),
     percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
     newDueOn: row.newDueOn,
     mistake: null,
-    files: agencyStepKinds.has(row.kind) ? (files.get(row.id) ?? []) : [],
+    files: isAgencyStep(row) ? (files.get(row.id) ?? []) : [],
   }
 }
 

@@ -2,7 +2,7 @@
 // that the auditors have not yet communicated.
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {isFindingInFollowUp} from '../finding/follow-up/follow-up.ts'
-import type {FindingTable} from '../finding/tables.ts'
+import type {FindingTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
 
 export const agencyAuditsPath = '/audits'
 export const auditeeNoticePath = (engagementId: string): string => `${agencyAuditsPath}/${engagementId}`
@@ -102,3 +102,30 @@ export const agencyProgressPercent = ({
   percent,
   doneAwaitsHeadOn,
 }: Pick<FindingTable, 'percent' | 'doneAwaitsHeadOn'>) => (doneAwaitsHeadOn === null ? percent : 100)
+
+/**
+ * The types of follow-up step whose text the agency may read. For other types, the agency sees only that the step
+ * happened.
+ */
+const kindsWithText = new Set<FollowUpKind>([
+  'ordered',
+  'progress',
+  'done-returned',
+  'extension-asked',
+  'extension-granted',
+  'extension-refused',
+  'not-verified',
+  'closed',
+  'reopened',
+])
+
+/**
+ * The types of follow-up step that the agency takes. These show the person's name, while auditors' steps show only the
+ * audit unit.
+ */
+const agencyStepKinds = new Set<FollowUpKind>(['progress', 'done-confirmed', 'done-returned', 'extension-asked'])
+
+export const isAgencyStep = ({kind}: FollowUpTable): boolean => agencyStepKinds.has(kind)
+
+export const readStepTextAsAgency = ({kind, words}: FollowUpTable): string | null =>
+  kindsWithText.has(kind) ? words : null

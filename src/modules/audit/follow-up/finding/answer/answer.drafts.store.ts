@@ -3,11 +3,13 @@ import {type SqlBool, sql} from 'kysely'
 import {visible} from '#core'
 import {buildDraftCondition, precedesRelease, type TrailReader} from '#services/history'
 
-const draftVerbs = ['prepared', 'changed', 'returned', 'replaced']
+export const responseDraftEventTypes = ['prepared', 'changed', 'returned', 'replaced'].map(
+  (verb) => `audit.finding.response-${verb}`,
+)
 
 /** The events of an unconfirmed response are stored in the history of its finding. */
 export const responseDraftEvents = ({ability}: TrailReader) =>
-  sql<SqlBool>`(event.type in (${sql.join(draftVerbs.map((verb) => `audit.finding.response-${verb}`))})
+  sql<SqlBool>`(event.type in (${sql.join(responseDraftEventTypes)})
     and not exists (select 1 from finding
       where finding.id = event.subject_id and ${visible(ability, 'answer', 'Finding', 'finding')}))`
 

@@ -22,6 +22,7 @@ import {
   boardQueryParams,
   boardQuickFilters,
   boardSortOrders,
+  buildBoardCursor,
   findingDueSoonDays,
   findingsBoardFilterStates,
   findingsBoardPath,
@@ -83,10 +84,9 @@ export function findingsBoardPage(read: FindingsBoardData, {ability, today, t}: 
   const shown = rows.slice(0, boardPageSize)
   const last = shown.at(-1)
   const fields = boardQueryParams(filter)
-  const day = last && (filter.order === 'age' ? last.issuedOn : last.dueOn)
   const next =
     rows.length > boardPageSize && last
-      ? findingsBoardPath([...fields, ['after', formatBoardCursor({rank: last.place, day: day ?? null, id: last.id})]])
+      ? findingsBoardPath([...fields, ['after', formatBoardCursor(buildBoardCursor(last, filter))]])
       : null
   const narrowed = fields.some(([key]) => key !== 'order')
   const tiles = buildTiles(read, t)
@@ -103,7 +103,7 @@ export function findingsBoardPage(read: FindingsBoardData, {ability, today, t}: 
     filters: {href: findingsBoardPath(fields, '/filters'), count: Object.keys(filterFormValues(filter)).length},
     chips: buildFilterChips(read, t),
     clear: findingsPath,
-    items: shown.map((row) => buildRow(row, read, today, t)),
+    items: shown.map((row) => buildFindingListItem(row, read, today, t)),
     next,
     total: narrowed ? null : counts.all,
     pager: buildPager(onFirst ? null : findingsBoardPath(fields), next),
@@ -140,7 +140,13 @@ function buildTiles({counts, replies, torts}: FindingsBoardData, t: Translate) {
   ]
 }
 
-function buildRow(row: FindingsBoardRow, {agencies, severities, owed}: FindingsBoardData, today: string, t: Translate) {
+/** Describes a finding in words, for the board and for the API, which promises each of these fields. */
+export function buildFindingListItem(
+  row: FindingsBoardRow,
+  {agencies, severities, owed}: Pick<FindingsBoardData, 'agencies' | 'severities' | 'owed'>,
+  today: string,
+  t: Translate,
+) {
   const due = describeFindingDeadline(row, today, t)
   const {reply, tort} = owed(row.id)
   const {outstanding} = calculateFindingBalance({...row, recovered: tort?.recovered ?? null})
@@ -173,7 +179,7 @@ function buildRow(row: FindingsBoardRow, {agencies, severities, owed}: FindingsB
   }
 }
 
-const formatStateFilter = (state: NonNullable<BoardFilter['state']>, t: Translate) =>
+export const formatStateFilter = (state: NonNullable<BoardFilter['state']>, t: Translate) =>
   t(state === 'all' ? 'followUp.board.anyState' : `finding.state.${state}`)
 
 /**

@@ -9,7 +9,7 @@ import {loadSeverityLevels} from '../severity.ts'
 import {loadFindingReplyAndTortLookup} from './board.obligations.ts'
 import {findingProgressBadge} from './board.page.ts'
 import type {FindingsBoardRow, listBoardFindings} from './board.store.ts'
-import type {BoardFilter} from './board.ts'
+import {type BoardFilter, buildBoardCursor} from './board.ts'
 
 /**
  * A row of the findings list. `outstanding` is the money still owed; it is loaded only when the list is sorted by that
@@ -45,7 +45,7 @@ export async function* readFindingBatches<Row extends FindingsBoardRow>(
 ) {
   const severities = await loadSeverityLevels(db, today)
   for (let last: Row | undefined; ; ) {
-    const from = last ? {rank: last.place, day: filter.order === 'age' ? last.issuedOn : last.dueOn, id: last.id} : null
+    const from = last ? buildBoardCursor(last, filter) : null
     const batch: Row[] = await readPage(db, units, filter, {today, from, limit: findingsBatchSize, severities})
     yield batch
     if (batch.length < findingsBatchSize) return

@@ -8,12 +8,14 @@ import {
   isDatabaseServer,
   type Reader,
   runConcatenatedQuery,
+  SqlCondition,
 } from '#core'
 import {addDays, type Day} from '#thai'
 import {listOwnAuditUnits} from '../../../own-unit.ts'
+import {sumTortPaymentsSql} from '../finding.store.ts'
 import {correctiveActionIncompleteSql, openFindingStates} from '../follow-up/follow-up.ts'
 import {externalReplyOwedSql} from '../others/others.ts'
-import type {FindingTable} from '../tables.ts'
+import type {FindingState, FindingTable} from '../tables.ts'
 import {
   type BoardCursor,
   type BoardFilter,
@@ -72,6 +74,10 @@ const numbers = ['place', 'percent', 'damage', 'toReturn', 'returned'] as const
 /** The audit units whose findings the reader oversees. */
 export const listInspectableAuditUnitIds = async (db: Reader, ability: Ability): Promise<string[]> =>
   (await listOwnAuditUnits(db, ability, 'inspect', 'Finding')).map(({id}) => id)
+
+/** Builds the condition on `finding` for these audit units, of which there is at least one. */
+export const selectFindingsOfUnits = (units: readonly string[]): SqlCondition =>
+  new SqlCondition(`finding.unit_id in (${units.map(() => '?').join(', ')})`, units)
 
 type SqlFragment = {text: string; values: unknown[]}
 
@@ -137,29 +143,44 @@ function listSeverityRanges({order, severity}: BoardFilter, severities: readonly
   return [...known, ...gaps.map((between) => ({severity: null, rank: known.length, between}))]
 }
 
+const equal = (column: string, value: string | null | undefined): SqlFragment[] =>
+  value === null || value === undefined ? [] : [{text: `${column} = ?`, values: [value]}]
+
+/** Lists the conditions of a filter, except those on status and severity, by which the scans are divided. */
+const listFilterConditions = ({agency, category, what, origin}: BoardFilter, today: Day): SqlFragment[] => [
+  ...equal('agency_id', agency),
+  ...equal('category', category),
+  ...(what ? [quickFilterConditions[what](today)] : []),
+  ...(origin
+    ? [{text: `${origin === 'own' ? '' : 'not '}(engagement_id is not null or source = 'own')`, values: []}]
+    : []),
+]
+
+/**
+ * Lists the statuses that a filter covers. By default only open findings are listed. The findings that need a reply
+ * include closed ones, because a reply can still be due after closure. The other quick filters ask for work that only
+ * an open finding can have.
+ */
+function listFilterStates({what, state}: BoardFilter): readonly FindingState[] {
+  if (state && state !== 'all') return [state]
+  return (what ? what === 'reply' : state === 'all') ? boardFindingStates : openFindingStates
+}
+
 function buildIndexScan(
   db: Reader,
   filter: BoardFilter,
   {unitId, state, grade}: {unitId: string; state: string; grade: SeverityRange},
   {today, from, limit}: Omit<BoardQuery, 'severities'>,
 ): SqlFragment {
-  const {agency, what, origin, order} = filter
   const {severity, rank, between} = grade
-  const day = orderedBy[order]
-  const equal = (column: string, value: string | null | undefined): SqlFragment[] =>
-    value === null || value === undefined ? [] : [{text: `${column} = ?`, values: [value]}]
+  const day = orderedBy[filter.order]
   const conditions: SqlFragment[] = [
     ...equal('unit_id', unitId),
     ...equal('state', state),
-    ...equal('agency_id', agency),
     ...equal('severity', severity),
-    ...equal('category', filter.category),
     ...(between?.above === undefined ? [] : [{text: 'severity > ?', values: [between.above]}]),
     ...(between?.below === undefined ? [] : [{text: 'severity < ?', values: [between.below]}]),
-    ...(what ? [quickFilterConditions[what](today)] : []),
-    ...(origin
-      ? [{text: `${origin === 'own' ? '' : 'not '}(engagement_id is not null or source = 'own')`, values: []}]
-      : []),
+    ...listFilterConditions(filter, today),
     ...(from && from.rank === rank ? [afterCursor(day, from)] : []),
   ]
   return {
@@ -199,12 +220,7 @@ async function runMergedScans<R extends FindingsBoardRow>(
   filter: BoardFilter,
   {columns, severities, ...params}: BoardQuery & {columns: Columns},
 ): Promise<R[]> {
-  // By default only open findings are listed. When filtering for findings that need a reply, include closed ones too,
-  // because a reply can still be due after closure.
-  // The other quick filters ask for work that only an open finding can have.
-  const hasClosed = filter.what ? filter.what === 'reply' : filter.state === 'all'
-  const usual = hasClosed ? boardFindingStates : openFindingStates
-  const states = filter.state && filter.state !== 'all' ? [filter.state] : usual
+  const states = listFilterStates(filter)
   const grades = listSeverityRanges(filter, severities).filter(
     ({rank}) => params.from === null || rank >= params.from.rank,
   )
@@ -240,3 +256,37 @@ async function runMergedScans<R extends FindingsBoardRow>(
     pieces.flatMap(({values}) => values),
   )
 }
+
+/**
+ * Lists all findings that pass a filter among a few: those with given ids, or those of an agency. It does not sort by
+ * severity. `recovered` is the amount paid in the tort case, whoever may read that case.
+ */
+export function listBoardFindingsAmong(
+  db: Reader,
+  among: {permitted: SqlCondition; ids?: readonly string[] | undefined},
+  filter: BoardFilter,
+  today: Day,
+): Promise<(FindingsBoardRow & {recovered: number | null})[]> {
+  const conditions = [...equal('severity', filter.severity), ...listFilterConditions(filter, today)]
+  return db
+    .selectFrom('finding')
+    .select(Object.keys(listColumns) as (keyof typeof listColumns)[])
+    .select(({lit, selectFrom}) => [
+      lit(0).as('place'),
+      selectFrom('engagement')
+        .select('title')
+        .whereRef('engagement.id', '=', 'finding.engagementId')
+        .as('engagementTitle'),
+      sumTortPaymentsSql(today).as('recovered'),
+    ])
+    .where(({and}) => and([among.permitted, ...conditions.map(({text, values}) => new SqlCondition(text, values))]))
+    .where('state', 'in', listFilterStates(filter))
+    .$if(among.ids !== undefined, (query) => query.where('id', 'in', among.ids ?? []))
+    .orderBy(filter.order === 'age' ? 'issuedOn' : 'dueOn')
+    .orderBy('id')
+    .execute()
+}
+
+/** Lists the severity levels that findings have, including those that the office no longer uses. */
+export const listUsedSeverities = async (db: Reader): Promise<string[]> =>
+  (await db.selectFrom('finding').select('severity').distinct().execute()).map(({severity}) => severity)

@@ -80,6 +80,11 @@ export const findingsBoardPath = (fields: [string, string][], end = ''): string 
 /** A paging cursor for the board: the last row's severity rank (0 unless sorted by severity), date and id. */
 export type BoardCursor = {rank: number; day: string | null; id: string}
 
+export const buildBoardCursor = (
+  row: {id: string; place: number} & Record<'issuedOn' | 'dueOn', string | null>,
+  {order}: BoardFilter,
+): BoardCursor => ({rank: row.place, day: order === 'age' ? row.issuedOn : row.dueOn, id: row.id})
+
 export const formatBoardCursor = ({rank, day, id}: BoardCursor): string => `${rank}.${day ?? ''}.${id}`
 
 export function parseBoardCursor(text: string | undefined): BoardCursor | null {

@@ -22,6 +22,7 @@ import {
   isCorrectiveActionUnderWay,
   isFindingInFollowUp,
   isGovernorOrderEntry,
+  isStepShownToAuditors,
   progressReportFilesSubject,
   verificationFilesSubject,
 } from './follow-up.ts'
@@ -63,7 +64,7 @@ function followUpPanel(
   const extensionRequest =
     finding.extensionAskedOn === null ? undefined : steps.findLast(({kind}) => kind === 'extension-asked')
   const stepViews = steps
-    .filter(({kind}) => kind !== 'done-returned')
+    .filter(isStepShownToAuditors)
     .reverse()
     .map((row) => ({
       what: t(`followUp.kind.${row.kind}`),

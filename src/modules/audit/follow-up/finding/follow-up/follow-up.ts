@@ -117,6 +117,9 @@ export const followUpWithdrawalPermissions: Partial<Record<FollowUpKind, 'follow
 export const isGovernorOrderEntry = ({kind}: Pick<FollowUpTable, 'kind'>): boolean =>
   kind === 'ordered' || kind === 'order-lifted'
 
+/** Whether the auditors see a step. A completion that the agency's head returns to the staff stays within the agency. */
+export const isStepShownToAuditors = ({kind}: Pick<FollowUpTable, 'kind'>): boolean => kind !== 'done-returned'
+
 export const followUpChangesDueDate = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDueOn'>): boolean =>
   newDueOn !== null && kind !== 'extension-asked'
 

@@ -1,3 +1,4 @@
+import type {Translate} from '#core'
 import {fullName} from '#thai'
 import type {FormModel, PageViewerContext} from '#web'
 import {buildMissingHolidaysNotices, formatDateSpan, formatMonths, type ScheduleData} from '../schedule.page.ts'
@@ -15,17 +16,12 @@ import type {NamedSchedulableWork} from './scheduling-input.ts'
 
 const workAnchor = (what: string): string => what.replace('.', '-')
 
-/**
- * Builds the page that previews the proposed schedule, with the reasons for each item and the work that does not fit.
- */
-export function scheduleProposalPage(
+/** Returns the auditors' names by id, and a function that puts the reasons of a proposal into sentences. */
+export function createProposalTexts(
   read: ScheduleData,
-  {items, unfit}: ScheduleProposal<NamedSchedulableWork>,
-  form: FormModel,
-  view: ScheduleTimelineView,
-  reader: PageViewerContext,
+  items: readonly ScheduleProposalItem<NamedSchedulableWork>[],
+  t: Translate,
 ) {
-  const {t, lang} = reader
   const names = new Map([
     ...read.slots.map(({officialId, name}) => [officialId, name] as const),
     ...read.auditors.map((row) => [row.id, fullName(row)] as const),
@@ -41,6 +37,21 @@ export function scheduleProposalPage(
       bar: bar ? t(bar.key, bar.values) : '',
       ...values,
     })
+  return {names, explain: (reasons: readonly ScheduleProposalReason[]) => [...new Set(reasons.map(sentenceOf))]}
+}
+
+/**
+ * Builds the page that previews the proposed schedule, with the reasons for each item and the work that does not fit.
+ */
+export function scheduleProposalPage(
+  read: ScheduleData,
+  {items, unfit}: ScheduleProposal<NamedSchedulableWork>,
+  form: FormModel,
+  view: ScheduleTimelineView,
+  reader: PageViewerContext,
+) {
+  const {t, lang} = reader
+  const {names, explain} = createProposalTexts(read, items, t)
   const described = (work: NamedSchedulableWork, reasons: ScheduleProposalReason[]) => ({
     what: work.what,
     title: work.title,
@@ -49,7 +60,7 @@ export function scheduleProposalPage(
       t(`proposal.rank.${work.isOrdered ? 'ordered' : (work.level ?? 'none')}`),
       ...(work.months ? [t('proposal.months', {months: formatMonths(work.months, t)})] : []),
     ].join(' · '),
-    reasons: [...new Set(reasons.map(sentenceOf))],
+    reasons: explain(reasons),
   })
   const daysOf = (slot: SlotPlacement) =>
     `${formatDateSpan(slot, lang)} (${t('engagement.fact.days', {count: slot.personDays})})`
