@@ -87,7 +87,8 @@ once('an omitted field keeps its value, and null clears it', async (t) => {
 })
 
 once('a field that the form would ignore is refused', async (t) => {
-  const {add, find} = await openOffice(t)
+  const {add, find, postJson, input} = await openOffice(t)
+  t.deepEqual(Object.keys((await postJson(officials, {...input, version: 1})).json().error.fields), ['version'])
   const {correct} = await add()
   const refusedAt = async (...sent: Parameters<typeof correct>) =>
     Object.keys((await correct(...sent)).json().error.fields)
