@@ -55,8 +55,12 @@ export const number = scalar(z.number(), 'api.expected.number', readNumber)
 export const integer = (min: number, max: number) =>
   scalar(z.number().int('form.wholeNumber').min(min).max(max), 'api.expected.number', readNumber)
 
-/** A year of the Buddhist Era. */
-export const year = integer(2400, 2799)
+/** A year of the Buddhist Era, also as the English page shows it: FY 2027 (2570). */
+export const year = scalar(
+  z.number().int('form.wholeNumber').min(2400).max(2799),
+  'api.expected.number',
+  (text, context) => readNumber(/^(?:FY )?\d{4} \((\d{4})\)$/.exec(text)?.[1] ?? text, context),
+)
 
 const booleans = new Map(Object.entries({true: true, yes: true, on: true, false: false, no: false}))
 

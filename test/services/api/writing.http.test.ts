@@ -197,8 +197,10 @@ once('the filters of each described list give the same rows for a label as for i
     t.true(choices.length > 0, path)
     for (const {name, value, label} of choices) {
       const rows = async (text: string) =>
-        pluckIds((await program.get(`${path}?${new URLSearchParams({[name]: text})}`)).json().items)
-      if (String(await rows(label)) !== String(await rows(value))) wrong.push(`${path}?${name}=${label}`)
+        (await program.get(`${path}?${new URLSearchParams({[name]: text})}`)).json().items
+      const [byLabel, byValue] = [await rows(label), await rows(value)]
+      if (!byLabel || String(pluckIds(byLabel)) !== String(pluckIds(byValue ?? [])))
+        wrong.push(`${path}?${name}=${label}`)
     }
   }
   t.deepEqual(wrong, [])

@@ -117,7 +117,7 @@ test('a correction of a meeting’s record refuses an attendee without a seat, a
   const {meeting, program, seatIds} = await setUpEndedMeeting(t)
   const refused = async (fields: object) =>
     Object.keys((await program.postJson(`${meeting}/record`, {...fields, reason})).json().error?.fields ?? {})
-  t.deepEqual(await refused({came: [...seatIds, newId()], stayed: [newId()]}), ['came', 'stayed'])
+  t.deepEqual((await refused({came: [...seatIds, newId()], stayed: [newId()]})).sort(), ['came', 'stayed'])
   t.deepEqual(await refused({came: seatIds, presiderId: seatIds[2]}), [])
   t.deepEqual(await refused({presiderId: null}), ['presiderId'])
 })

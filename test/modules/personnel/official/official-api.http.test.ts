@@ -86,7 +86,11 @@ test('changes come in pages that hold each official once, and a restore since th
   const {deps, program} = await openOffice(t)
   const {db} = deps
   const model = await db.selectFrom('official').selectAll().executeTakeFirstOrThrow()
-  const copies = Array.from({length: 700}, (_, nth) => ({...model, id: newId(), nationalIdIndex: `copy ${nth}`}))
+  const copies = Array.from({length: 700}, (_, nth) => ({
+    ...model,
+    id: newId(),
+    nationalIdIndex: String(nth).padStart(64, '0'),
+  }))
   await insertMany(db, 'official', copies)
   const pages = await readAllPages(program, `${officials}?changedSince=2000-01-01`)
   const stored = pluckIds(await db.selectFrom('official').select('id').execute())
