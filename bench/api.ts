@@ -20,7 +20,7 @@ await copyOfficials(deps, officials)
 await copyRows(deps, 'position', officials, {id: copiedRowIdSql('P'), number: sql`10000 + nth`}, all)
 await sql`update official set position_id = concat('P', substr(id, 2)) where id like 'C%'`.execute(deps.db)
 await copyRows(deps, 'finding', officials / 5, {id: copiedRowIdSql('F')}, sql`state = 'closed'`)
-const owner = sql`concat('C', substr(concat(${'0'.repeat(25)}, 1 + nth % ${officials}), -25))`
+const owner = sql`concat('C', substr(concat(${'0'.repeat(25)}, 1 + nth % ${sql.lit(officials)}), -25))`
 await copyRows(deps, 'official_leave', officials * 10, {id: copiedRowIdSql('D'), official_id: owner}, all)
 disablePermissionReplay(deps)
 const nobody = await serve(t, deps)

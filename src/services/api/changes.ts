@@ -22,7 +22,7 @@ export type ChangeSource<Request> = (request: Request, since: string) => Promise
  */
 const overlapMs = 10 * minuteMs
 
-const pageSize = 500
+const pageSize = 200
 
 /**
  * The changed ids of the readings that are under way, so that only a first page searches for them. What changes during a

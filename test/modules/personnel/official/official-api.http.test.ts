@@ -95,7 +95,7 @@ test('changes come in pages that hold each official once, and a restore since th
   const pages = await readAllPages(program, `${officials}?changedSince=2000-01-01`)
   const stored = pluckIds(await db.selectFrom('official').select('id').execute())
   t.deepEqual(pages.flatMap(({items}) => pluckIds(items)).sort(), stored.sort())
-  t.like(pages, {length: 3, 2: {nextChangedSince: pages[0].nextChangedSince, restoredAt: null}})
+  t.like(pages, {length: 6, 5: {nextChangedSince: pages[0].nextChangedSince, restoredAt: null}})
   t.deepEqual(pluckIds((await program.get(pages[0].next)).json().items), pluckIds(pages[1].items), 'after the reading')
   const event = await db.selectFrom('event').selectAll().executeTakeFirstOrThrow()
   await db
