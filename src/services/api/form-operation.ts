@@ -52,8 +52,11 @@ type FormHooks<Query extends Shape, Body extends Shape, Answer extends z.ZodType
   /** Returns the path of the saved record, given the result of the form's action. The default is the form's next page. */
   locate?(result: never, request: ApiRequest<Query>): string
   /** Reads the saved record. `saved.id` is the last id in its path. */
-  present(request: ApiRequest<Query>, saved: {id: string; location: string}): Promise<z.output<Answer>>
+  present(request: ApiRequest<Query>, saved: Saved & {id: string}): Promise<z.output<Answer>>
 }
+
+/** `result` is the result of the form's action. It is missing if the same `submission` was saved before. */
+type Saved = {location: string; result?: unknown}
 
 /** Declares a POST that submits a form. An omitted field keeps its stored value, and null clears it. */
 export const formOperation = <Body extends Shape, Answer extends z.ZodType, Query extends Shape = NoFields>(
@@ -66,13 +69,13 @@ export const formOperation = <Body extends Shape, Answer extends z.ZodType, Quer
   async serve(ctx, deps) {
     if (ctx.state.unread) throw ctx.state.unread
     const {request, problems} = await readApiRequest(ctx, deps, declared)
-    const location = await submitForm(declared, request, problems).catch((error) => {
+    const {location, result} = await submitForm(declared, request, problems).catch((error): Saved => {
       // A `submission` that was saved before is answered like the first request.
-      if (error instanceof Refusal && typeof error.detail.location === 'string') return error.detail.location
+      if (error instanceof Refusal && typeof error.detail.location === 'string') return {location: error.detail.location}
       throw error
     })
     const id = location.match(/[0-9A-Z]{26}/g)?.at(-1) ?? ''
-    ctx.body = await declared.present(request, {id, location})
+    ctx.body = await declared.present(request, {id, location, result})
     ctx.status = declared.creates ? 201 : 200
     ctx.set('Location', location)
   },
@@ -86,7 +89,7 @@ async function submitForm<Query extends Shape, Body extends Shape>(
   declared: Omit<FormOperation<Query, Body, z.ZodType>, 'present'>,
   request: ApiRequest<Query>,
   queryProblems: Problem[],
-): Promise<string> {
+): Promise<Saved> {
   const {ctx, deps, t} = request
   const sent = collectSentFields(ctx)
   const url = (await declared.form?.(request, sent)) ?? ctx.path
@@ -118,12 +121,16 @@ async function submitForm<Query extends Shape, Body extends Shape>(
     )
   }
 
-  async function submit(values: typeof filled.values): Promise<string> {
+  async function submit(values: typeof filled.values): Promise<Saved> {
     const sending = await findFormRequest(deps, ctx, url, {body: {...values}})
-    const {locate} = declared
-    const sender = {confirm, locate: locate && ((result: unknown) => locate(result as never, request))}
+    let result: unknown
+    function locate(ofAction: unknown) {
+      result = ofAction
+      return declared.locate?.(ofAction as never, request)
+    }
     try {
-      return String((await sending.form.submit(sending.ctx, sender))?.location)
+      const submitted = await sending.form.submit(sending.ctx, {confirm, answers: answers ?? {}, locate})
+      return {location: String(submitted?.location), result}
     } catch (error) {
       if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error
       // The form asks about a doubtful value with a checkbox. The box is ticked here, and `confirm` asks the program.

@@ -46,9 +46,14 @@ export type FormGroupOptions<Base> = {
 
 /**
  * The request details passed to a form's `run` or `handle`. `version` is 0 if none was submitted, and `param` reads a
- * path parameter.
+ * path parameter. `answers` is set only if an API operation submits the form.
  */
-export type FormSubmissionContext = {version: number; param(name: string): string; ctx: Ctx}
+export type FormSubmissionContext = {
+  version: number
+  param(name: string): string
+  ctx: Ctx
+  answers?: Readonly<Record<string, string>> | undefined
+}
 
 /** The data from which a form builds a custom view model. `page` returns the default view model. */
 export type FormViewContext = {form: FormModel; state: FormState; page(): Promise<ReturnType<typeof formPage>>}

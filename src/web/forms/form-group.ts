@@ -287,7 +287,7 @@ export const formGroup =
         })
         return null
       }
-      const submission = {version, param: (name: string) => String(ctx.params[name]), ctx}
+      const submission = {version, param: (name: string) => String(ctx.params[name]), ctx, answers: sender?.answers}
       const t = translatorFor(ctx)
       const isAsked = (sender || form.asksPrograms || acceptsConfirmationQuestions(ctx)) && problems.length === 0
       const confirm = sender?.confirm ?? ((questions: string[]) => requireConfirmed(ctx, questions))
@@ -301,7 +301,7 @@ export const formGroup =
       const questions = [...far, ...uncertain, ...own.map(({key, values}) => t(key, values))]
       const follows = async (db: Reader) => (isAsked && (await form.follows?.(db, record, t))) || []
       let result!: Result
-      const locate = () => sender?.locate?.(result) ?? form.redirect?.(result, record, ctx) ?? backOf(record, t)
+      const locate = () => sender?.locate(result) ?? form.redirect?.(result, record, ctx) ?? backOf(record, t)
       if ('handle' in form) {
         const valid = input()
         confirm(questions)

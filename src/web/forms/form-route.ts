@@ -41,8 +41,10 @@ export type FormSender = {
    * @throws Refusal to save nothing
    */
   confirm(questions: string[]): void
-  /** Returns the path of the saved record, given the result of the form's action. */
-  locate?: ((result: unknown) => string) | undefined
+  /** The program's answers by the ids of their questions, for an action that asks questions with choices. */
+  answers: Readonly<Record<string, string>>
+  /** Receives the result of the form's action. Returns the path of the saved record, if it is not the form's next page. */
+  locate(result: unknown): string | undefined
 }
 
 export type FormRoute = {
