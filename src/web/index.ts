@@ -2,7 +2,6 @@
 
 export {isSameValue, omitFromBaseline, readOriginalFormValueHashes} from './forms/baseline.ts'
 export {
-  acceptsConfirmationQuestions,
   buildConfirmationQuestionsNotice,
   type LabelledDerivedValue,
 } from './forms/confirmation-questions.ts'

@@ -33,9 +33,7 @@ export type {TableRow} from './rows.ts'
 export {
   buildAuditImportTarget,
   buildPeriodImportTarget,
-  isTargetMismatchRemark,
   periodSheetName,
-  unattendedImportAnswers,
 } from './target.ts'
 export {cleanCell, isBlankOrDash, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
 export {joinThaiLineBreaks} from './values.ts'

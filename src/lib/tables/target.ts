@@ -11,18 +11,7 @@ import {
 } from './headings.ts'
 import {type Month, type PeriodsMentionedInText, parseStatedPeriods} from './periods.ts'
 import {buildImportMessage, buildTranslatedAnswerChoices, type QuestionCollector} from './question-collector.ts'
-import type {ImportAnswers, ImportRemark} from './reading.ts'
 import {cleanCell, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
-
-/**
- * Preset answers for imports through the API, where no user can be asked. If a table names a different year, period or
- * agency from the expected one, it is read with a remark. A preview shows the remark, and an import without one is refused.
- */
-export const unattendedImportAnswers: ImportAnswers = {target: 'readAnyway'}
-
-const isUnattended = ({answers}: QuestionCollector): boolean => answers.target === unattendedImportAnswers.target
-
-export const isTargetMismatchRemark = ({problem}: ImportRemark): boolean => problem.key === 'table.remark.otherTarget'
 
 /**
  * Whether a text in an uploaded file names the year, period or agency that the import is for. `silent` means that the
@@ -169,7 +158,7 @@ export function confirmTableMatchesImportTarget(
       asks: buildImportMessage('ask.otherTitle', values),
       choices: () => buildTranslatedAnswerChoices('readAnyway', doNotImportAnswer),
     }
-    const answer = asking.ask(question, rows.length, isUnattended(asking) ? 'readAnyway' : null)
+    const answer = asking.ask(question, rows.length)
     if (answer === 'readAnyway') asking.remark(buildImportMessage('remark.otherTarget', values))
     if (answer === doNotImportAnswer) asking.remark(buildImportMessage('remark.answeredOtherTarget', values))
     return answer === 'readAnyway'
@@ -200,7 +189,6 @@ export function selectColumnsForImportTarget(
    */
   const isInSeries = (heading: Heading) =>
     target.period !== undefined &&
-    !isUnattended(asking) &&
     withoutDigits(heading) !== '' &&
     table.headings.some((other) => other !== heading && withoutDigits(other) === withoutDigits(heading))
   function forThisFile(heading: Heading, meanings: Heading['meanings']): Heading {
@@ -231,7 +219,7 @@ export function selectColumnsForImportTarget(
     const values = {...verdict.other, text: heading.label}
     const meanings = savedMeanings(heading).some(isGiven) ? [] : savedMeanings(heading)
     const doubted = meanings.map(({column}) => ({column, rank: ambiguousHeadingRank}))
-    return {...forThisFile(heading, isUnattended(asking) ? meanings : doubted), otherTarget: values}
+    return {...forThisFile(heading, doubted), otherTarget: values}
   })
   return {...table, headings}
 }

@@ -6,6 +6,7 @@ import {drawSampleFromFile} from './fieldwork/paper/sample.api.ts'
 import {listFindings} from './follow-up/finding/board/board.api.ts'
 import {findingOperations} from './follow-up/finding/finding.api.ts'
 import {recurringStepOperations} from './follow-up/finding/recurring-steps.api.ts'
+import {importOperations} from './imports.api.ts'
 import {readScheduleProposal} from './planning/schedule/proposal/proposal.api.ts'
 
 export const operations: Operation[] = [
@@ -17,4 +18,5 @@ export const operations: Operation[] = [
   drawSampleFromFile,
   readLedgerResult,
   readScheduleProposal,
+  ...importOperations,
 ]

@@ -1,4 +1,5 @@
 import type {Operation} from '#services/api'
+import {importOperations} from './imports.api.ts'
 import {leaveOperations} from './leave/leave.api.ts'
 import {listOfficials} from './official/list/list.api.ts'
 import {officialOperations} from './official/official.api.ts'
@@ -15,4 +16,5 @@ export const operations: Operation[] = [
   listOrdersOperation,
   ...orderOperations,
   ...leaveOperations,
+  ...importOperations,
 ]

@@ -5,6 +5,7 @@ import {uploadedTables} from './upload/upload.ts'
 
 export {hashQuestionKey, type ImportScope, loadSavedImportAnswers, saveImportAnswers} from './answer/answer.ts'
 export {checkImportConfirmation} from './confirmation-check.ts'
+export {importOperation, previewedImportOperations} from './import-operation.ts'
 export {buildQuestionViews, matchAnswersToQuestions, type QuestionView} from './question-views.ts'
 export {buildRejectedRowsWorkbook} from './refused-workbook.ts'
 export {

@@ -6,6 +6,7 @@ import {
   type ImportRowNote,
   type ImportRowNoteKind,
   importRowNoteKinds,
+  type ParsedTable,
   type TableReadReport,
   truncateAndMaskIds,
 } from '#lib/tables'
@@ -51,6 +52,10 @@ export function addAlreadyExistsRowNote(
 
 export const countRowNotes = ({notes}: TableReadReport, ...kinds: ImportRowNoteKind[]): number =>
   kinds.reduce((sum, kind) => sum + (notes?.[kind]?.count ?? 0), 0)
+
+/** Counts the rows that an import has not skipped. */
+export const countImportedRows = ({rows, reading}: Pick<ParsedTable, 'rows' | 'reading'>): number =>
+  rows.length - countRowNotes(reading, 'unmatched', 'skipped', 'differs', 'known')
 
 export const listIgnoredImportColumns = ({questions}: TableReadReport): string[] =>
   questions.flatMap(({samples, answer, column = ''}) => (samples && (answer ?? 'unread') === 'unread' ? column : []))

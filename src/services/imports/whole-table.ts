@@ -14,7 +14,7 @@ import {addAlreadyExistsRowNote, addRowNote} from './row-notes.ts'
 
 /**
  * The outcome of checking one imported row: its data, errors or notes. `importRowNoteKinds` describes the types of
- * note. If the import has no preview step, a single `unmatched` or `skipped` row causes the whole table to be rejected.
+ * note. If no preview is shown, as to a program, a single `unmatched` or `skipped` row causes the whole table to be rejected.
  */
 export type RowCheckResult<T> = {
   data?: T | undefined
@@ -104,6 +104,6 @@ export const formatColumnProblem = ({column, message, hint}: ColumnProblem, t: T
 
 const previewVersionFields = {version: field.integer(0, 1_000_000, {optional: true})}
 
-/** Reads the version of the preview that the user confirmed. API clients may omit the version. */
+/** Reads the version of the preview that the user confirmed. Null stands for the current version. */
 export const parsePreviewVersion = (body: RequestState['body']): number | null =>
   parseFields(previewVersionFields, body).version

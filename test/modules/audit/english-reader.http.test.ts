@@ -1,5 +1,6 @@
 // Tests what a user who reads only English sees in the export of findings, and in an audit report that awaits a
 // decision.
+
 import {read as readWorkbook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {postAndAssertAccepted, readPageJson, returnForRevisionInput} from '../../support/modules/audit/audit-plans.ts'
@@ -7,6 +8,7 @@ import {externalFindingInput} from '../../support/modules/audit/external-finding
 import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
 import {setUpAuditedAgency} from '../../support/modules/audit/follow-up.ts'
 import {setUpEngagementReadyForReport, writeAndSubmitReport} from '../../support/modules/audit/reports.ts'
+import {importTable} from '../../support/services/import-table.ts'
 
 test('the English export of findings adds translated agency names and severities, and the file can be imported again', async (t) => {
   const {auditor, agency} = await setUpAuditedAgency(t)
@@ -40,7 +42,7 @@ test('the English export of findings adds translated agency names and severities
   ])
   t.deepEqual([row[0], row[4]], [thai.row[0], 'ต่ำ'], 'programs find the stored values in the same columns')
   const other = (await setUpAuditedAgency(t)).auditor
-  await other.client.upload('/audit/findings/import', {}, {field: 'file', name: 'findings.xlsx', bytes})
+  await importTable(other.client, '/audit/findings/import', {}, {field: 'file', name: 'findings.xlsx', bytes})
   t.like((await readPageJson(other, '/audit/findings')).items, [{severity: {label: 'ต่ำ'}, category: 'ระบบสารสนเทศ'}])
 })
 

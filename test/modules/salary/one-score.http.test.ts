@@ -1,5 +1,6 @@
 // Tests that an official's appraisal score is stored only in the appraisal round, no matter on which page it is
 // imported, screened or corrected.
+
 import test, {type ExecutionContext} from 'ava'
 import {scheduleJob} from '#services/jobs'
 import {extractErrorText, postAcceptedForm} from '../../support/modules/committee/meetings.ts'
@@ -20,6 +21,7 @@ import {
   submitWithOverrides,
 } from '../../support/modules/salary/salary.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
+import {importTable} from '../../support/services/import-table.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 type Office = Awaited<ReturnType<typeof setUpSalaryRoundOffice>>
@@ -58,7 +60,7 @@ async function begunForms(t: ExecutionContext) {
 test('an imported total score closes an appraisal form in progress, and withdrawing the score reopens the form', async (t) => {
   const {deps, hr, head, official, path, begin} = await begunForms(t)
   const {round} = await begin()
-  await hr.upload(`${round}/scores`, {doneOn: '20/4/2570'}, csv(['วีระ ขยันยิ่ง,91']))
+  await importTable(hr, `${round}/scores`, {doneOn: '20/4/2570'}, csv(['วีระ ขยันยิ่ง,91']))
   const {form, address, share} = await loadOfficialAppraisal(deps, official.id)
   t.like(form, {score: 9100, state: 'acknowledged'})
   const waiting = async () => (await hr.get(`/appraisal/waiting?step=score&round=${path.slice(-26)}`)).text
@@ -81,7 +83,7 @@ test('the announcement of salary increase percentages does not name the official
   )
   const {round} = await begin()
   await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
-  await hr.upload(`${round}/scores`, {}, csv(everybody))
+  await importTable(hr, `${round}/scores`, {}, csv(everybody))
   await issue((await settle(round))[0] ?? '')
   const {status, text} = await hr.get(`${round}/publication/print`)
   t.is(status, 200)
@@ -94,7 +96,7 @@ for (const place of ['appraisal', 'salary'] as const)
     const {deps, hr, people, path, save} = office
     await office.confirmTable()
     const {round, row} = await office.begin()
-    if (place === 'salary') await hr.upload(`${round}/scores`, {}, csv(['เอก ทดสอบ,91.37']))
+    if (place === 'salary') await importTable(hr, `${round}/scores`, {}, csv(['เอก ทดสอบ,91.37']))
     else {
       const {location} = await hr.upload(`${path}/paper-scores`, {}, csv(['เอก ทดสอบ,91.37']))
       t.is((await sendWithScan(hr, location?.replace(/\?.*/, '') ?? '', {})).status, 303)

@@ -10,10 +10,11 @@ import {
 } from '../../support/modules/performance/appraisals.ts'
 import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {energyOfficeName, readPageModel, setUpSalaryRoundOffice} from '../../support/modules/salary/salary.ts'
+import {importTable} from '../../support/services/import-table.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const upload = (client: Client, round: string, ...rows: string[]) =>
-  client.upload(`${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: Buffer.from(rows.join('\n'))})
+  importTable(client, `${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: Buffer.from(rows.join('\n'))})
 
 test('scores can be imported without an appraisal round, except for the uploader’s own score', async (t) => {
   const {hr, as, deps, id, people, confirmTable, begin} = await setUpSalaryRoundOffice(t)

@@ -11,7 +11,6 @@ import {
   type ImportTarget,
   listUnansweredImportQuestions,
   readTable,
-  unattendedImportAnswers,
 } from '#lib/tables'
 
 const nineMonths = {period: {from: '2026-10-01', to: '2027-06-30', round: 2}}
@@ -198,17 +197,15 @@ test('an import for an audit accepts a table titled with the year in the import�
 const april = {'column:results:ทำได้6เดือน': 'value', 'column:results:ทำได้9เดือน': 'unread'}
 
 test('the column for the period being imported is read, even if the user chose another period’s column in an earlier import', (t) => {
-  for (const answers of [april, {...april, ...unattendedImportAnswers}])
-    t.deepEqual(read(withColumns('ทำได้ 6 เดือน', 'ทำได้ 9 เดือน'), nineMonths, answers).values, ['20'])
+  t.deepEqual(read(withColumns('ทำได้ 6 เดือน', 'ทำได้ 9 เดือน'), nineMonths, april).values, ['20'])
 })
 
 test('a column choice remembered from another period needs confirmation, which applies to the current file only', (t) => {
   const sheets = withColumns('ทำได้ 6 เดือน')
   const [question] = read(sheets, nineMonths, april).open
   t.like(question, {asks: {key: 'table.ask.otherHeading'}, lasting: undefined})
-  t.deepEqual(read(sheets, nineMonths, {...april, [question!.id]: 'value'}).values, ['10'])
-  const ofProgram = read(sheets, nineMonths, {...april, ...unattendedImportAnswers})
-  t.like(ofProgram, {values: ['10'], remarks: [{problem: {key: 'table.remark.otherTarget'}}]})
+  const confirmed = read(sheets, nineMonths, {...april, [question!.id]: 'value'})
+  t.like(confirmed, {values: ['10'], remarks: [{problem: {key: 'table.remark.otherTarget'}}]})
 })
 
 test('a remembered column choice must be confirmed again if another heading differs from that column’s heading only by a number', (t) => {

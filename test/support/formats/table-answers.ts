@@ -19,26 +19,6 @@ export async function answerImportQuestions(
   return client.post(action, {version: String(form.version), ...Object.fromEntries(fields)})
 }
 
-/**
- * Uploads a file to an import as an API client. If the file is ambiguous, an API client gets an error, whereas a
- * browser user would be asked to clarify.
- */
-export function uploadAsApiClient(
-  {client, cookie}: {client: Client; cookie: string},
-  path: string,
-  fields: Record<string, string>,
-  bytes: Uint8Array,
-) {
-  const body = new FormData()
-  for (const [name, value] of Object.entries(fields)) body.append(name, value)
-  body.append('file', new Blob([bytes as Uint8Array<ArrayBuffer>]), 'ก.xlsx')
-  return fetch(client.url + path, {
-    method: 'POST',
-    body,
-    headers: {cookie, origin: client.url, accept: 'application/json'},
-  })
-}
-
 export const layoutCombinations: Layout[][] = Array.from({length: 150}, (_, seed) => {
   const bytes = createHash('sha256').update(String(seed)).digest()
   return tableLayouts.filter((_, at) => bytes[at]! < 100)

@@ -15,6 +15,7 @@ import {
 import {insertExampleUnits} from '../modules/personnel/province.ts'
 import {createTestPerson} from '../people.ts'
 import {getPropertyTestRunCount} from '../property-runs.ts'
+import {confirmImportPreview, importTable} from './import-table.ts'
 
 type SentTablesQuery = {column: string; value: string | null; field: {name: string}}
 type Seen = {reading: {action: string; form: {version: number}; questions: SentTablesQuery[]}}
@@ -40,14 +41,15 @@ export async function setUpTableImportOffice(t: ExecutionContext, role: Role) {
   const {cookie} = await createTestPerson(deps, {roles: [role], unitId: id('จังหวัดมุกดาหาร')})
   const client = (await serve(t, deps)).as(cookie)
   const page = async (at: string | null) => ({...(await client.getJson(at ?? '')).json(), at})
-  const upload = (to: string, bytes: Uint8Array) => client.upload(to, {}, {field: 'file', name: 'ก.xlsx', bytes})
+  const upload = (to: string, bytes: Uint8Array) => importTable(client, to, {}, {field: 'file', name: 'ก.xlsx', bytes})
   const send = async (to: string, bytes: Uint8Array) => page((await upload(to, bytes)).location)
   const download = async (path: string) =>
     readCleanTable(new Uint8Array(await (await fetch(client.url + path, {headers: {cookie}})).arrayBuffer()))
   /** Answers the first open question. */
   const answer = ({reading: {action, form, questions}}: Seen, value: string) =>
     client.post(action, {version: String(form.version), [questions[0]?.field.name ?? '']: value})
-  const answered = async (seen: Seen, value: string) => page((await answer(seen, value)).location)
+  const answered = async (seen: Seen, value: string) =>
+    page((await confirmImportPreview(client, await answer(seen, value))).location)
   return {deps, id, units, client, page, upload, send, download, answer, answered}
 }
 

@@ -1,4 +1,5 @@
 // The simulated office that stories and checks use: its users' HTTP clients, the current date and the model.
+
 import assert from 'node:assert/strict'
 import {formatDay} from '#thai'
 import type {Client} from '../../support/client.ts'
@@ -8,6 +9,7 @@ import {extractErrorText} from '../../support/modules/committee/meetings.ts'
 import {isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
 import {prefilledValues} from '../../support/modules/personnel/official-form.ts'
 import {clientForAccountId} from '../../support/people.ts'
+import {importTable} from '../../support/services/import-table.ts'
 import {setClock} from './clock.ts'
 import type {StoryRandom} from './dice.ts'
 import {Installation} from './installation.ts'
@@ -181,7 +183,7 @@ export class SimulatedOffice {
   async post(who: StoryActor, path: string, fields: Fields = {}, files?: Files): Promise<string> {
     this.steps.push({day: this.today, story: this.story, text: `${nameOf(who)} ${path} ${JSON.stringify(fields)}`})
     const client = await this.client(who)
-    const answer = await (files ? client.upload(path, fields, files) : client.post(path, fields))
+    const answer = await (files ? importTable(client, path, fields, files) : client.post(path, fields))
     if (answer.status !== 303)
       assert.fail(
         `${path} answers ${answer.status}: ${extractFormErrors(answer.text)} ${extractErrorText(answer.text)}`,

@@ -7,7 +7,6 @@ import {
   buildImportPanel,
   checkImportConfirmation,
   findUploadedTable,
-  formatColumnProblem,
   parsePreviewVersion,
   tableUploadField,
 } from '#services/imports'
@@ -25,7 +24,6 @@ import {
 import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
 import {loadAgreementForAction, loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
-import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
 import {hundredPercentWeight, indicatorValueScale} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {findAgreementDraft, loadAgreementAsDraft} from '../indicator/indicator.actions.ts'
@@ -40,6 +38,7 @@ import {
   discardAgreementImport,
   loadAgreementImportContext,
 } from './agreement-import.actions.ts'
+import {describeAgreementImportRow} from './agreement-import.page.ts'
 import {findAgreementImport} from './agreement-import.store.ts'
 import {
   agreementImportsPath,
@@ -63,28 +62,14 @@ const titleOf = (what: string, t: PageViewerContext['t']): string =>
 const tones = {refused: 'danger', new: 'good', changed: 'info', same: 'neutral', empty: 'neutral'} as const
 const outcomeSortOrder = {refused: 0, changed: 1, new: 2, same: 3, empty: 4}
 
-/** The result that a row would store, with the result that it replaces. */
-function figureText({figures}: AgreementImportRow<unknown>, t: PageViewerContext['t']): string | null {
-  if (!figures) return null
-  const value = formatIndicatorValue(figures.value, figures, t)
-  if (figures.before === null || figures.before === figures.value) return value
-  return t('agreementImport.replaces', {value, before: formatIndicatorValue(figures.before, figures, t)})
-}
-
 /** Shows what the workbook would change, before anything is changed. */
-function previewPage(
-  agreement: AgreementWithUnitName,
-  row: AgreementImportTable,
-  writes: boolean,
-  {t}: PageViewerContext,
-) {
+function previewPage(agreement: AgreementWithUnitName, row: AgreementImportTable, {t}: PageViewerContext) {
   const content = parseAgreementImportContent(row)
   const counts = countAgreementImportRows(content)
   const here = `${agreementImportsPath(agreement.id, row.what)}/${row.id}`
-  const open = writes && row.state === 'read'
+  const open = row.state === 'read'
   const rows = content.rows as AgreementImportRow<unknown>[]
   const emptying = rows.filter(({emptied}) => emptied?.length).length
-  const doubtsOf = ({doubts = []}: AgreementImportRow<unknown>) => doubts.map(({key, values}) => t(key, values))
   return {
     title: t('agreementImport.preview', {file: row.fileName}),
     crumbs: [
@@ -101,7 +86,7 @@ function previewPage(
               version: row.version,
               follows: [
                 ...(emptying > 0 ? [t('agreementImport.emptying', {count: emptying})] : []),
-                ...rows.flatMap(doubtsOf),
+                ...rows.flatMap((each) => describeAgreementImportRow(each, t).doubts),
               ],
               label: t('agreementImport.apply', {count: counts.effective}),
               what: t(counts.refused > 0 ? 'agreementImport.applyRest' : 'agreementImport.applyWhat', {
@@ -130,10 +115,7 @@ function previewPage(
         sheet: each.sheet ?? null,
         name: each.name || '–',
         badge: {tone: tones[each.outcome], label: t(`agreementImport.outcome.${each.outcome}`)},
-        figure: figureText(each, t),
-        problems: each.problems.map((problem) => formatColumnProblem(problem, t)),
-        doubts: doubtsOf(each),
-        emptied: each.emptied?.length ? t('agreementImport.emptied', {columns: each.emptied.join(', ')}) : null,
+        ...describeAgreementImportRow(each, t),
       })),
     next: null,
     total: rows.length,
@@ -282,15 +264,23 @@ async function sendTemplate(ctx: Ctx, deps: Deps): Promise<void> {
   sendWorkbook(ctx, t('agreementImport.results', {period: what}), bytes)
 }
 
-async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
+/**
+ * Loads an import of the agreement and the table that the URL names.
+ * @throws Refusal not-found unless the user may apply the import
+ */
+export async function loadRequestedAgreementImport(ctx: Ctx, deps: Deps, id: string) {
   const agreement = await loadRequestedAgreement(ctx, deps)
-  const id = idParam(ctx, 'import')
   const row = await findAgreementImport(deps.db, agreement.id, id)
   if (!row || row.what !== ctx.params.what) throw notFound()
-  const {ability} = ctx.state.caller
-  const writes = can(ability, row.what === indicatorImportKind ? 'draft' : 'report', 'Agreement', agreement)
-  if (!writes) throw notFound()
-  const page = previewPage(agreement, row, writes, getPageViewerContext(ctx, deps))
+  const action = row.what === indicatorImportKind ? 'draft' : 'report'
+  if (!can(ctx.state.caller.ability, action, 'Agreement', agreement)) throw notFound()
+  return {agreement, row}
+}
+
+async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
+  const id = idParam(ctx, 'import')
+  const {agreement, row} = await loadRequestedAgreementImport(ctx, deps, id)
+  const page = previewPage(agreement, row, getPageViewerContext(ctx, deps))
   show(ctx, deps, 'performance/import/preview', {
     ...page,
     blocked:

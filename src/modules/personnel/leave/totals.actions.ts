@@ -281,9 +281,9 @@ export async function createLeaveTotalsImportHandler(
     form,
     atOnce: true,
     async take(tx, _, table) {
-      const {trial, remarks} = table.reading
+      const {remarks} = table.reading
       const scope = {key: 'leaveTotal.note.scope', values: findFiscalHalfYear(halfYearFrom)}
-      if (trial && !remarks.some(({problem}) => problem.key === scope.key)) remarks.unshift({problem: scope})
+      if (!remarks.some(({problem}) => problem.key === scope.key)) remarks.unshift({problem: scope})
       const seen = new Set<string>()
       const find = await createImportRowOfficialFinder(tx.db, deps.keys, table.rows, {
         provinceId: unit.provinceId,

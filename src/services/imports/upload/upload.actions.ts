@@ -27,18 +27,17 @@ import {
   type ImportQuestion,
   type ImportTableDefinition,
   isExtraColumnRemark,
-  isTargetMismatchRemark,
   listUnansweredImportQuestions,
   type ParsedTable,
   readTable,
   type TableReadReport,
-  unattendedImportAnswers,
 } from '#lib/tables'
 import {readWholeFile, removeFile, storeFile} from '#services/files'
 import {readSetting} from '#services/settings'
-import {acceptsConfirmationQuestions, type Ctx, type FormResult, getCallerWithSubmissionId, wantsJson} from '#web'
+import {type Ctx, type FormResult, type FormSubmissionContext, getCallerWithSubmissionId, translatorFor} from '#web'
 import {isReusableAnswer, loadSavedImportAnswers, saveImportAnswers} from '../answer/answer.ts'
-import {countRowNotes, listIgnoredImportColumns} from '../row-notes.ts'
+import {hasAnswerableQuestions, requireImportAnswers} from '../question-views.ts'
+import {countImportedRows, listIgnoredImportColumns} from '../row-notes.ts'
 import type {ImportHandler, ImportRedirect} from './upload.intake.ts'
 import {
   encryptUploadContent,
@@ -71,46 +70,49 @@ export async function calculateUploadExpiry({db, now, today}: Pick<Tx, 'db' | 'n
 /** Tables have their own queue, because parsing one can take a minute and must not delay the storing of attachments. */
 const withWholeTable = createWholeContentQueue()
 
-/** The result of an upload. `reading` holds the parse result if the table was imported without a preview. */
-export type TableUploadResult = FormResult & {reading?: TableReadReport}
+/** The result of an upload. `imported` is the table, if it was imported without a preview. */
+export type TableUploadResult = FormResult & {imported?: ParsedTable}
 
 /**
  * Receives the table uploaded in the field `file`, and returns the location of its preview, or of its questions if the
- * user must answer those first. A JSON client gets a refusal instead of questions.
- * @throws Refusal invalid at `file`
+ * user must answer those first. A program sends its `answers` with the file. It needs no page on which to give them, so
+ * an import without a preview of its own is then run at once.
+ * @throws Refusal invalid at `file`; conflict with the questions that a program has yet to answer
  */
 export async function receiveUploadedTable(
-  ctx: Ctx,
+  {ctx, answers: sentAnswers}: Pick<FormSubmissionContext, 'ctx' | 'answers'>,
   deps: Deps,
   kind: string,
   about: ImportParameters = {},
 ): Promise<TableUploadResult> {
   const intake = await loadImportHandler(deps, ctx.state.caller, {kind, about})
   const {name, ...file} = await readUploadedFile(ctx)
-  const isPerson = acceptsConfirmationQuestions(ctx) && !wantsJson(ctx)
-  const ownAnswers: ImportAnswers = isPerson ? {} : unattendedImportAnswers
-  const answers = {...(await loadSavedImportAnswers(deps.db, intake.office)), ...ownAnswers}
+  const answers = {...(await loadSavedImportAnswers(deps.db, intake.office)), ...sentAnswers}
   const table =
     'form' in intake
       ? await reportAtFileField(() =>
           withWholeTable(file.content, (bytes) => parseTableFile(deps, bytes, intake.form, answers, name)),
         )
       : null
-  const asks = table !== null && !wantsJson(ctx) && needsUserReview(table, 'atOnce' in intake)
-  if (table && !isPerson && 'atOnce' in intake) assertTableMatchesTarget(table)
+  const answered = table && sentAnswers ? requireImportAnswers(table, sentAnswers, translatorFor(ctx)) : []
+  const asks = table !== null && !sentAnswers && needsUserReview(table, 'atOnce' in intake)
   if (table && !asks) assertTableHasRows(table)
   const id = newId()
-  const takeIn = (tx: Tx) => take(tx, intake, {id, name, location: null}, table)
-  const isTried = table !== null && 'atOnce' in intake && isPerson
-  if (isTried) {
+  async function takeIn(tx: Tx) {
+    if (can(tx.ability, 'edit', 'TableAnswer', intake.office)) await saveImportAnswers(tx, intake.office, answered)
+    return take(tx, intake, {id, name, location: null}, table)
+  }
+  if (table && 'atOnce' in intake) {
+    if (sentAnswers) {
+      const destination = await transactWithRedirect(deps, getCallerWithSubmissionId(ctx), takeIn).catch(nameEachRow)
+      return {...destination, imported: table}
+    }
     const refusal = await dryRunImport(deps, ctx.state.caller, table, takeIn)
     // An error that answering the import's questions cannot fix is reported on the upload form.
     const isOfFile = refusal?.problems.every(({field}) => field === 'file' || field === '')
     if (refusal && !(isOfFile && (asks || listIgnoredImportColumns(table.reading).length > 0))) throw refusal
   }
-  const waits = asks || isTried
-  if (table && !waits && 'atOnce' in intake)
-    return {...(await transactWithRedirect(deps, getCallerWithSubmissionId(ctx), takeIn)), reading: table.reading}
+  const waits = asks || 'atOnce' in intake
   const destination = await transactWithRedirect(deps, getCallerWithSubmissionId(ctx), async (tx) => {
     const owner = intake.keptWith?.(id) ?? {subject: 'SentTable', subjectId: id, unitId: intake.office.unitId}
     await storeFile(tx, {
@@ -125,7 +127,7 @@ export async function receiveUploadedTable(
     const contentSealed = encryptUploadContent(deps.keys, {
       name,
       about,
-      answers: ownAnswers,
+      answers: mapAnswersById(answered),
       reading: table?.reading ?? null,
     })
     const {accountId} = tx.actor
@@ -139,25 +141,24 @@ export async function receiveUploadedTable(
   return 'atOnce' in intake ? destination : {...destination, created: true}
 }
 
+const mapAnswersById = (answered: readonly ImportQuestion[]): ImportAnswers =>
+  Object.fromEntries(answered.map(({id, answer}) => [id, answer ?? '']))
+
+/** A program gets one message for each field, so the errors after the first are named `file.2`, `file.3` and so on. */
+function nameEachRow(error: unknown): never {
+  if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error
+  throw invalid(
+    error.problems
+      .slice(0, maxProblems)
+      .map(({field, message}, at) => ({field: field === 'file' && at > 0 ? `file.${at + 1}` : field, message})),
+  )
+}
+
 function needsUserReview({reading, rows}: ParsedTable, atOnce: boolean): boolean {
-  const open = listUnansweredImportQuestions(reading)
-  // If a required column is missing, the user can be asked for one value that applies to all rows (a `whole:`
-  // question). Do not ask if the answers would still leave other required columns missing.
-  const isAsked = open.some(({id}) => !id.startsWith('whole:') || open.length >= reading.problems.length)
+  const isAsked = hasAnswerableQuestions(reading)
   if (rows.length === 0)
     return isAsked || reading.remarks.some(({problem}) => /unreadColumn|answered/.test(problem.key))
   return atOnce && (isAsked || !reading.remarks.every(isExtraColumnRemark))
-}
-
-/**
- * Asserts that a table names no other year, period or agency. Without a preview, nobody can say that this is intended.
- * @throws Refusal invalid at `file`
- */
-function assertTableMatchesTarget({reading}: ParsedTable): void {
-  const problems = reading.remarks
-    .filter(isTargetMismatchRemark)
-    .map(({problem}) => ({field: 'file', message: {...problem, key: 'table.problem.otherTarget'}}))
-  if (problems.length > 0) throw invalid(problems)
 }
 
 /**
@@ -182,10 +183,11 @@ export async function applyImportAnswers(
   answered: readonly ImportQuestion[],
 ): Promise<ImportRedirect> {
   const intake = await loadImportHandler(deps, caller, sent)
-  const byId = (some: readonly ImportQuestion[]) => Object.fromEntries(some.map(({id, answer}) => [id, answer ?? '']))
   const {bytes, answers} = await loadUploadedFile(deps, sent.id)
   const table =
-    'form' in intake ? await parseTableFile(deps, bytes, intake.form, {...answers, ...byId(answered)}, sent.name) : null
+    'form' in intake
+      ? await parseTableFile(deps, bytes, intake.form, {...answers, ...mapAnswersById(answered)}, sent.name)
+      : null
   const isTried = table && sent.reading?.trial
   const refusal = isTried && (await dryRunImport(deps, caller, table, (tx) => take(tx, intake, sent, table)))
   // Import only what the user has previewed. Changed answers or records may have changed the result since then.
@@ -205,7 +207,7 @@ export async function applyImportAnswers(
     const taken = waits && row.location === null ? null : await take(tx, intake, sent, table)
     const own = {
       ...sent.answers,
-      ...byId(answered.filter((each) => each.id in sent.answers || !(isReusableAnswer(each) && forOffice))),
+      ...mapAnswersById(answered.filter((each) => each.id in sent.answers || !(isReusableAnswer(each) && forOffice))),
     }
     const contentSealed = encryptUploadContent(deps.keys, {
       ...sent,
@@ -337,7 +339,7 @@ async function dryRunImport(
     (thrown: unknown) => thrown,
   )
   if (error === null) {
-    reading.trial.taken = rows.length - countRowNotes(reading, 'unmatched', 'skipped', 'differs', 'known')
+    reading.trial.taken = countImportedRows({reading, rows})
     return null
   }
   if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error

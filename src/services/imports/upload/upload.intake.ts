@@ -9,6 +9,7 @@
 //   `buildImportPanel`, and explains with `checkImportConfirmation` why confirming would be refused.
 // - Report unmatched and known rows with `readAllRowsOrReject`, or with `addRowNote` and `addAlreadyExistsRowNote`.
 // - Grant `read` on `SentTable`, and `read` and `edit` on `TableAnswer`, so that the office can keep its answers.
+// - To open the import to programs, declare it with `importOperation` or `previewedImportOperations`.
 // - Add the import to `test/support/services/import-facts.ts`, `test/support/formats/table-forms.ts` and
 //   `test/services/imports/every-import.db.test.ts`.
 

@@ -5,6 +5,7 @@ import {setUpAuditUnitWithDraftPlan} from '../../../support/modules/audit/audit-
 import {postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
 import {setUpWorkingPaperOffice} from '../../../support/modules/audit/working-papers.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {importTable} from '../../../support/services/import-table.ts'
 import {setUpEmptyInstallation} from '../../../support/services/new-office.ts'
 
 test('in a new office, audit forms link to their missing prerequisites before anything is typed', async (t) => {
@@ -60,7 +61,7 @@ test('an import template’s example row is imported only after an agency is fil
     const url = chief.client.url + /href="([^"]+)" download/.exec((await chief.client.get(path)).text)?.[1]
     const bytes = await (await fetch(url, {headers: {cookie: chief.cookie}})).bytes()
     async function rowsAfter(content: Uint8Array) {
-      await chief.client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes: Buffer.from(content)})
+      await importTable(chief.client, path, {}, {field: 'file', name: 'ก.xlsx', bytes: Buffer.from(content)})
       return (await deps.db.selectFrom(table).select('id').execute()).length
     }
     t.is(await rowsAfter(bytes), count)

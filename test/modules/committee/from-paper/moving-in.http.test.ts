@@ -3,6 +3,7 @@ import {runComplianceCheck} from '#modules/compliance'
 import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
 import {setUpCommitteeWithMembers} from '../../../support/modules/committee/meetings.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {importTable} from '../../../support/services/import-table.ts'
 import {committeeMembersCsv, enterExistingCommittee} from '../../../support/services/moving-in/committee.ts'
 
 test('an existing committee can be entered with its members, last meeting and next meeting without causing a breach', async (t) => {
@@ -23,7 +24,7 @@ test('a member import with invalid rows adds no one and reports each invalid row
   const path = `/committees/${await insertTestCommittee(deps, unitId)}`
   const wrong = `${committeeMembersCsv.replace('กฎหมาย', 'ดนตรี')}นายซ้ำ สองที่,ประธาน,,\n`
   const file = {field: 'file', name: 'กรรมการ.csv', bytes: Buffer.from(wrong)}
-  const {text} = await secretary.upload(`${path}/members/import`, {}, file)
+  const {text} = await importTable(secretary, `${path}/members/import`, {}, file)
   t.regex(text, /แถว 4 ด้านที่เชี่ยวชาญ/)
   t.regex(text, /แถว 10 .*มีประธานอยู่แล้ว/)
   t.deepEqual((await secretary.getJson(path)).json().members, [])

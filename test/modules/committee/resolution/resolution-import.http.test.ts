@@ -6,6 +6,7 @@ import {
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../../support/modules/committee/meetings.ts'
+import {importTable} from '../../../support/services/import-table.ts'
 
 const tableOf = (...rows: string[]) => ({
   field: 'file',
@@ -25,7 +26,7 @@ test('importing open resolutions creates their meetings and tasks once, and caus
     'ครั้งที่ ๒/๖๙,20 พ.ค. 2569,การฝึกอบรม,ให้จัดหลักสูตร,กลุ่มงานบุคคล,,30/4/2570',
   )
   t.is((await members[0]!.client.upload(path, {}, table)).status, 403)
-  const answer = await secretary.upload(path, {}, table)
+  const answer = await importTable(secretary, path, {}, table)
   t.regex(answer.location ?? '', /^\/resolutions\/tasks/, extractErrorText(answer.text))
   const items = async (list: string) => (await secretary.getJson(list)).json().items
   t.like(await items('/resolutions'), [{meeting: '4/2569', resolvedOn: '2026-11-18'}, {meeting: '2/2569'}])
@@ -34,7 +35,7 @@ test('importing open resolutions creates their meetings and tasks once, and caus
     {what: 'ประมาณการงบ', hasOwner: true},
     {who: 'กลุ่มงานบุคคล'},
   ])
-  t.is((await secretary.upload(path, {}, table)).status, 303)
+  t.is((await importTable(secretary, path, {}, table)).status, 303)
   t.is((await items('/resolutions/tasks')).length, 3)
   await runComplianceCheck(deps)
   const breached = deps.db.selectFrom('ruleResult').select('ruleId').where('outcome', '=', 'breached')
@@ -60,7 +61,7 @@ test('an import with invalid rows records nothing and reports each invalid row',
     ['6,31/11/2569,ก,ข,ค,,', 'วันที่ประชุม'],
   ] as const
   const table = tableOf(survey, ...wrong.map(([row]) => row))
-  const {text} = await secretary.upload(`/committees/${committeeId}/resolutions/import`, {}, table)
+  const {text} = await importTable(secretary, `/committees/${committeeId}/resolutions/import`, {}, table)
   for (const [at, [, why]] of wrong.entries()) t.true(text.includes(`แถว ${at + 3} ${why}`), why)
   t.is((await secretary.getJson('/meetings')).json().items.length, 1)
 })

@@ -9,6 +9,7 @@ import {
   submitAndConfirm,
 } from '../../../support/modules/damrongtham/centre-corrections.ts'
 import {setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
+import {importTable} from '../../../support/services/import-table.ts'
 import {workbookWithLayouts} from '../../../support/services/sent-tables.ts'
 
 const sent = {หน่วยงานที่ส่งต่อ: 'ที่ทำการปกครองอำเภอดอนตาล', เลขที่หนังสือส่ง: 'มห 0017.1/901', วันที่ส่งต่อ: '5/10/2569'}
@@ -42,7 +43,7 @@ async function movingIn(t: ExecutionContext) {
       headings,
       rows: rows.map((row) => headings.map((heading) => row[heading] ?? '')),
     })
-    return officer.upload(openMattersImportPath, {}, {field: 'file', name: 'ค้าง.xlsx', bytes})
+    return importTable(officer, openMattersImportPath, {}, {field: 'file', name: 'ค้าง.xlsx', bytes})
   }
   const matters = () => deps.db.selectFrom('matter').select(['number', 'state', 'toldOn']).orderBy('number').execute()
   const links = async () =>

@@ -1,13 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {formatCellAsText, readSheets} from '#lib/sheets'
 import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
+import {importTable} from '../../../support/services/import-table.ts'
 
 const path = '/damrongtham/outside'
 
 async function office(t: ExecutionContext) {
   const centre = await setUpDamrongthamCentre(t)
   const {officer, deps} = centre
-  const upload = (name: string, bytes: Uint8Array) => officer.upload(`${path}/import`, {}, {field: 'file', name, bytes})
+  const upload = (name: string, bytes: Uint8Array) =>
+    importTable(officer, `${path}/import`, {}, {field: 'file', name, bytes})
   return {
     ...centre,
     upload,

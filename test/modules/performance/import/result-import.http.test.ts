@@ -67,7 +67,7 @@ test('the import preview asks for confirmation if the uploaded template belongs 
   const upload = async (period: number) =>
     followToImportPreview(
       clerk.client,
-      await clerk.client.upload(`${path}/imports/${period}`, {confirmed: ''}, {field: 'file', name: 'ก.xlsx', bytes}),
+      await clerk.client.upload(`${path}/imports/${period}`, {}, {field: 'file', name: 'ก.xlsx', bytes}),
     )
   t.like(await upload(6), {questions: {length: 0}, rows: {known: [2]}})
   const {html} = await upload(9)

@@ -20,6 +20,7 @@ import {buildTestResponsibilityHolder, setUpDepartures} from '../../../support/m
 import {setRetirementDate} from '../../../support/modules/personnel/leaving.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {acceptOtherImportTarget} from '../../../support/services/import-table.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 
 const renewal = '/agreements/renewal?year=2571'
@@ -217,7 +218,8 @@ for (const book of ['own', 'th', 'en'])
       book === 'own' ? `${agency}/imports/indicators/template.xlsx` : `${agreementDashboardUrl}/export.xlsx`,
     )
     const draft = await drafted({fiscalYear: '2571'})
-    const read = await hr.client.upload(`${draft}/imports/indicators`, {}, {field: 'file', name: 'ปีก่อน.xlsx', bytes})
+    const sent = await hr.client.upload(`${draft}/imports/indicators`, {}, {field: 'file', name: 'ปีก่อน.xlsx', bytes})
+    const read = await acceptOtherImportTarget(hr.client, sent)
     const preview = await readAgreementPage(hr, read.location ?? '')
     t.deepEqual(
       preview.items.map(({problems}: {problems: string[]}) => problems),

@@ -3,7 +3,6 @@ import {leaveTotalsPath} from '#modules/personnel'
 import type {Client} from '../../../support/app.ts'
 import {setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
-import {createTestPerson} from '../../../support/people.ts'
 import {followToImportPreview, uploadAndPreview, uploadCsvLines} from '../../../support/services/sent-tables.ts'
 
 const winter = leaveTotalsPath('2026-10-01')
@@ -53,47 +52,10 @@ test('the occasions and days of sick and personal leave are summed, and a table 
   t.is((await withSum(3)).status, 303)
 })
 
-test('a table uploaded by an API client is imported without a preview, and the response lists the ignored columns', async (t) => {
-  const {deps, clerk, treasury} = await setUpOfficeForLeaveTests(t)
-  const {cookie} = await createTestPerson(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
-  function send(name: string) {
-    const body = new FormData()
-    body.append('file', new Blob([`ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาบวช\n${name},20,6,3`]), 'ก.csv')
-    return fetch(clerk.url + path, {
-      method: 'POST',
-      body,
-      headers: {cookie, origin: clerk.url, accept: 'application/json'},
-    })
-  }
-  t.like(await (await send('สมชาย ใจดี')).json(), {imported: {unreadColumns: ['ลาบวช']}})
-  t.like(await figures(clerk), {leaveDays: 26})
-  t.like(await (await send('สมชาย ใจดี')).json(), {imported: {notes: [{kind: 'known', count: 1}]}})
-  t.is((await send('ไม่มี ตัวตน')).status, 422)
-})
-
-/** Uploads a table as a program does, which gets no preview. */
-const uploadAsProgram = (client: Client, ...lines: string[]) => {
-  const body = new FormData()
-  body.append('file', new Blob([lines.join('\n')]), 'ก.csv')
-  const headers = {cookie: client.cookie ?? '', origin: client.url, accept: 'application/json'}
-  return fetch(client.url + path, {method: 'POST', body, headers})
-}
-
-test('a table whose title names another period is refused if it gets no preview', async (t) => {
-  const {clerk} = await setUpOfficeForLeaveTests(t)
-  const rows = ['ชื่อ-สกุล,ลาป่วย,ลากิจ', 'สมชาย ใจดี,20,6']
-  const refused = await uploadAsProgram(clerk, 'วันลา เมษายน - กันยายน 2570', ...rows)
-  t.is(refused.status, 422)
-  t.regex(await refused.text(), /"file".*วันลา เมษายน - กันยายน 2570/)
-  t.like(await figures(clerk), {leaveDays: null})
-  t.is((await uploadAsProgram(clerk, 'วันลา ตุลาคม 2569 - มีนาคม 2570', ...rows)).status, 200)
-  t.like(await figures(clerk), {leaveDays: 26})
-})
-
-test('an empty cell in a table from a program keeps the stored total', async (t) => {
+test('an empty cell keeps the stored total', async (t) => {
   const {clerk} = await setUpOfficeForLeaveTests(t)
   const headings = 'ชื่อ-สกุล,วันลาป่วยและลากิจ,มาสาย'
-  await uploadAsProgram(clerk, headings, 'สมชาย ใจดี,26,1')
-  await uploadAsProgram(clerk, headings, 'สมชาย ใจดี,,3')
+  for (const row of ['สมชาย ใจดี,26,1', 'สมชาย ใจดี,,3'])
+    await (await uploadAndPreview(clerk, path, [headings, row])).confirm()
   t.like(await figures(clerk), {leaveDays: 26, lateTimes: 3})
 })

@@ -4,6 +4,7 @@ import type {Client} from '../../../support/app.ts'
 import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {fakeNationalId} from '../../../support/modules/personnel/personnel-file.ts'
+import {importTable} from '../../../support/services/import-table.ts'
 
 const winter = leaveTotalsPath('2026-10-01')
 const unknown = {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDays: null, daysAway: 0}
@@ -11,7 +12,7 @@ const unknown = {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDa
 const figures = async (client: Client, path = winter) =>
   (await client.getJson(path)).json().items.map((item: {figures: object}) => item.figures)
 const upload = (client: Client, ...rows: string[]) =>
-  client.upload(`${winter}/import`, {}, {field: 'file', name: 'วันลา.csv', bytes: Buffer.from(rows.join('\n'))})
+  importTable(client, `${winter}/import`, {}, {field: 'file', name: 'วันลา.csv', bytes: Buffer.from(rows.join('\n'))})
 const headings = 'เลขประจำตัวประชาชน,ชื่อ-สกุล,วันลาป่วยและลากิจ,จำนวนครั้งที่ลา,มาสาย,ขาดราชการ'
 
 test('uploaded totals are matched by national ID or name, and a later upload keeps the figures of columns that it omits', async (t) => {

@@ -50,13 +50,12 @@ once('an office name written informally matches the existing unit instead of cre
 })
 
 once('the example table gives the same units in every layout and combination of layouts', async (t) => {
-  const {deps, upload, page, answer, download} = await setUpTableImportOffice(t, 'administrator')
+  const {deps, upload, download} = await setUpTableImportOffice(t, 'administrator')
   const clean = await download(`${path}/example.csv`)
   for (const layout of tableLayouts) {
     // Appends the layout to the names, so that each layout imports a different province.
     const rows = clean.rows.map((cells) => cells.map((cell, at) => (cell && at < 4 ? `${cell} ${layout}` : cell)))
-    const {location} = await upload(path, workbookWithLayouts({...clean, rows}, layout))
-    if (location !== list) await answer(await page(location), '')
+    await upload(path, workbookWithLayouts({...clean, rows}, layout))
     t.is((await allUnits(deps.db)).filter(({name}) => name.endsWith(` ${layout}`)).length, 51, layout)
   }
   assertSameAcrossLayouts(t, clean, unitImportFormat)
@@ -72,16 +71,15 @@ test('no unit is added until questions about an unknown heading and unit type ar
   t.is((await allUnits(deps.db)).length, 51)
   t.is((await answered(second, 'agency')).at, list)
   t.is((await allUnits(deps.db)).length, 53)
-  t.deepEqual(listImportQuestions(await send(path, file)), [])
+  t.is((await send(path, file)).at, list)
 })
 
 test('an invalid row is reported with its sheet, and missing columns are reported at the upload field', async (t) => {
-  const {send, upload, answer} = await setUpTableImportOffice(t, 'administrator')
-  const sent = await send(
+  const {upload} = await setUpTableImportOffice(t, 'administrator')
+  const {status, text} = await upload(
     path,
     workbookWithLayouts(replaceTableTexts(await control(), {กระทรวงแรงงาน: '#N/A'}), 'sheets'),
   )
-  const {status, text} = await answer(sent, '')
   t.is(status, 422)
   t.true(text.includes('แถวที่ 2 “ชุด 2”: ช่องกระทรวง'))
   t.true((await upload(path, Buffer.from('name,kind\nก,province\n'))).text.includes('อยู่ภายใต้, กระทรวง'))

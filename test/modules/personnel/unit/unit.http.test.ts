@@ -6,6 +6,7 @@ import {insertTestOfficial} from '../../../support/modules/personnel/officials.t
 import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
 import {submitWithReason} from '../../../support/pages/retype.ts'
 import {createTestPerson} from '../../../support/people.ts'
+import {importTable} from '../../../support/services/import-table.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
@@ -189,15 +190,16 @@ test('the administrator can import a table of units repeatedly, and an invalid t
   const good =
     'จังหวัดนครพนม,จ.นพ,,,กระทรวงมหาดไทย,province\nสำนักงานจังหวัดนครพนม,สนจ.นพ,จังหวัดนครพนม,,กระทรวงมหาดไทย,provincial-office\n'
   t.is((await admin.get('/personnel/units/import')).status, 200)
-  t.is((await admin.upload('/personnel/units/import', {}, table(good))).status, 303)
-  t.is((await admin.upload('/personnel/units/import', {}, table(good))).status, 303)
+  t.is((await importTable(admin, '/personnel/units/import', {}, table(good))).status, 303)
+  t.is((await importTable(admin, '/personnel/units/import', {}, table(good))).status, 303)
   t.is((await deps.db.selectFrom('unit').select('id').execute()).length, 2)
   const example = await admin.get('/personnel/units/import/example.csv')
   t.true(parseUnitsCsv(Buffer.from(example.text)).length > 50, 'what one downloads as an example can be sent')
-  const wrong = await admin.upload('/personnel/units/import', {}, table('สำนักงาน,,ไม่มี,,กระทรวงมหาดไทย,agency\n'))
+  const wrong = await importTable(admin, '/personnel/units/import', {}, table('สำนักงาน,,ไม่มี,,กระทรวงมหาดไทย,agency\n'))
   t.is(wrong.status, 422)
   t.true(wrong.text.includes('ไม่มี'))
-  const audit = await admin.upload(
+  const audit = await importTable(
+    admin,
     '/personnel/units/import',
     {},
     table(`${good}หน่วยตรวจสอบภายใน,,สำนักงานจังหวัดนครพนม,,กระทรวงมหาดไทย,audit-unit\n`),

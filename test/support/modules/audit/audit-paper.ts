@@ -1,6 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../../app.ts'
 import {sampleFileBytes} from '../../services/files.ts'
+import {importTable} from '../../services/import-table.ts'
 import {confirmAsSecondPerson} from '../personnel/comparison.ts'
 import {setUpAuditOffice} from './audit-office.ts'
 import {extractFormErrors, planItemInput, postAndAssertAccepted, readPageJson} from './audit-plans.ts'
@@ -16,7 +17,7 @@ export async function submitWithScan(
   files = [sampleScanUpload],
 ) {
   const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
-  return client.upload(path, {version, ...fields}, files)
+  return importTable(client, path, {version, ...fields}, files)
 }
 
 type Mark = {

@@ -3,6 +3,7 @@ import {linesOfRound} from '#modules/salary/line/line.store.ts'
 import {downloadBytes} from '../../formats/pdf.ts'
 import {parseSheet} from '../../formats/sheet.ts'
 import {sampleFileBytes} from '../../services/files.ts'
+import {importTable} from '../../services/import-table.ts'
 import {extractErrorText, postAcceptedForm} from '../committee/meetings.ts'
 import {runJobsOrFail} from '../performance/appraisals.ts'
 import {recordedOrderInput} from '../personnel/hr-desk.ts'
@@ -41,7 +42,7 @@ export async function setUpSalaryAmendmentOffice(
     const lines = await linesOfRound(deps.db, round.slice(-26))
     const here = names.filter((name) => lines.some(({firstName}) => name.startsWith(`${firstName} `)))
     const scores = Buffer.from(['ชื่อ-สกุล,คะแนนรวม', ...here.map((name) => `${name},85`), 'มานะ อดทน,59'].join('\n'))
-    t.is((await hr.upload(`${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: scores})).status, 303)
+    t.is((await importTable(hr, `${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: scores})).status, 303)
     await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
     await answer?.(begun)
     for (const {href} of (await readPageModel(hr, round)).pools)

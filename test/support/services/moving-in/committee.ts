@@ -2,6 +2,7 @@ import type {ExecutionContext} from 'ava'
 import type {Client} from '../../client.ts'
 import {extractErrorText, postAcceptedForm} from '../../modules/committee/meetings.ts'
 import {sampleFileBytes} from '../files.ts'
+import {importTable} from '../import-table.ts'
 
 export const committeeMembersCsv = `ชื่อ-สกุล,ตำแหน่งในคณะ,ด้านที่เชี่ยวชาญ,กระทรวง
 ผู้ว่าราชการจังหวัด,ประธาน,,
@@ -20,7 +21,7 @@ export const committeeMembersCsv = `ชื่อ-สกุล,ตำแหน่
  */
 export async function enterExistingCommittee(t: ExecutionContext, secretary: Client, unitId: string) {
   async function upload(path: string, fields: Record<string, string>, file: Parameters<Client['upload']>[2]) {
-    const answer = await secretary.upload(path, fields, file)
+    const answer = await importTable(secretary, path, fields, file)
     t.is(answer.status, 303, extractErrorText(answer.text))
     return answer.location ?? ''
   }

@@ -59,7 +59,7 @@ async function draw(
     return {location, flash: {key: 'paper.said.sampled'}}
   }
   const about = {id: paper.engagementId, paperId: paper.id, column: column ?? '', drawing: JSON.stringify(drawing)}
-  return receiveUploadedTable(ctx, deps, 'population', about).catch((error) => {
+  return receiveUploadedTable({ctx}, deps, 'population', about).catch((error) => {
     // If the import fails because the file lacks the heading, show the error at the field in which the heading was
     // entered.
     const {key, values} = error.problems?.[0]?.message ?? {}

@@ -1,6 +1,7 @@
 import {read as readBook, utils, write} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
 import {sampleTestSheetInput, setUpWorkingPaperWithSampleTests} from '../../../../support/modules/audit/tick-sheets.ts'
+import {importTable} from '../../../../support/services/import-table.ts'
 
 type Row = Record<string, string | number>
 const first = 'ข้อ 1 อนุมัติโดยผู้มีอำนาจ'
@@ -13,7 +14,7 @@ async function exported(t: ExecutionContext, source: 'paper' | 'ledger', more = 
   const [sheet = {}] = Object.values(readBook(Buffer.from(await response.arrayBuffer())).Sheets)
   const upload = (rows: Row[]) => {
     const bytes = write(utils.book_new(utils.json_to_sheet(rows)), {type: 'buffer'})
-    return client.upload(`${office.path}/import`, {}, {field: 'file', name: 'ตรวจ.xlsx', bytes})
+    return importTable(client, `${office.path}/import`, {}, {field: 'file', name: 'ตรวจ.xlsx', bytes})
   }
   return {...office, rows: utils.sheet_to_json<Row>(sheet, {defval: ''}), upload}
 }

@@ -11,6 +11,7 @@ import {
   writeThirdPartyWorkbook,
 } from '../../../../support/formats/table-forms.ts'
 import {setUpWorkingPaperOffice} from '../../../../support/modules/audit/working-papers.ts'
+import {confirmImportPreview, importTable} from '../../../../support/services/import-table.ts'
 
 const once = onceOf(test)
 const items = Array.from({length: 12}, (_, at) => `ฎ.${at + 1}/2570`)
@@ -26,7 +27,7 @@ async function desk(t: ExecutionContext) {
   async function send(table: TableHeadingsAndRows, forms: Layout[], more = {}) {
     const version = String((await read(auditor, path)).version)
     const fields = {population: 'workbook', method: 'random', size: '4', seed: '7', version, ...more}
-    return client.upload(`${path}/sample`, fields, {
+    return importTable(client, `${path}/sample`, fields, {
       field: 'file',
       name: 'ก.xlsx',
       bytes: writeThirdPartyWorkbook(applyTableLayouts(table, forms)),
@@ -44,15 +45,13 @@ const linesOf = (table: TableHeadingsAndRows, forms: Layout[], heading: string) 
 once(
   'an uploaded workbook in any layout gives the same audit sample as pasting its items as text, after the user confirms which rows are skipped',
   async (t) => {
-    const {client, address, send, sample} = await desk(t)
+    const {address, send, sample} = await desk(t)
     await send(register, [], {population: 'list', lines: items.join('\n')})
     const {drawn} = await sample()
     t.is((await send(register, [])).location, address)
     t.like(await sample(), {drawn, source: 'ก.xlsx · เลขที่ฎีกา'})
     for (const layout of tableLayouts) {
-      const {location} = await send(register, [layout], {column: 'เลขที่ฎีกา'})
-      if (layout === 'total' || location !== address)
-        t.is((await answerImportQuestions(client, location)).location, address, layout)
+      t.is((await send(register, [layout], {column: 'เลขที่ฎีกา'})).location, address, layout)
       t.deepEqual((await sample()).drawn, drawn, layout)
     }
   },
@@ -102,7 +101,8 @@ test('a single-column first sheet is used even if a wider sheet follows, and a w
 test('if the workbook has no column with the requested name, the user is asked to choose one, and the choice is remembered for that name only', async (t) => {
   const {client, address, send, sample} = await desk(t)
   const {location} = await send(register, [], {column: 'เรื่อง'})
-  t.is((await answerImportQuestions(client, location, {รายการ: 'item'})).location, address)
+  const answered = await answerImportQuestions(client, location, {รายการ: 'item'})
+  t.is((await confirmImportPreview(client, answered)).location, address)
   t.is((await client.get(location ?? '')).status, 404)
   t.is((await send(register, [], {column: 'เรื่อง'})).location, address)
   t.is((await sample()).source, 'ก.xlsx · รายการ')
@@ -111,18 +111,9 @@ test('if the workbook has no column with the requested name, the user is asked t
 })
 
 once('no sample is drawn if the population has an error cell or is smaller than the sample size', async (t) => {
-  const {client, send, sample} = await desk(t)
+  const {send, sample} = await desk(t)
   const broken = {...register, rows: [...register.rows, ['#N/A']]}
-  for (const {status, text} of [
-    await send(broken, []),
-    await answerImportQuestions(client, (await send(broken, ['total'])).location),
-  ]) {
-    t.is(status, 422)
-    t.regex(text, /อ่านรายการในแถว 14 ไม่ได้/)
-  }
-  t.regex(
-    (await answerImportQuestions(client, (await send(register, ['total'], {size: '13'})).location)).text,
-    /ซึ่งมี 12 รายการ/,
-  )
+  for (const {text} of [await send(broken, []), await send(broken, ['total'])]) t.regex(text, /อ่านรายการในแถว 14 ไม่ได้/)
+  t.regex((await send(register, ['total'], {size: '13'})).text, /ซึ่งมี 12 รายการ/)
   t.is(await sample(), null)
 })

@@ -1,8 +1,9 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {uploadAsApiClient} from '../../../../support/formats/table-answers.ts'
 import {setUpWorkingPaperOffice} from '../../../../support/modules/audit/working-papers.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
+import {importTable} from '../../../../support/services/import-table.ts'
+import {followToImportPreview} from '../../../../support/services/sent-tables.ts'
 
 const asked = {population: 'numbers', count: '500', lines: '', column: '', method: 'random', size: '10', seed: ''}
 type Drawn = {number: number; text: string | null}
@@ -51,10 +52,9 @@ test('a sample can be drawn from a pasted list or a workbook column, and shows e
   )
   const book = {field: 'file', name: 'ทะเบียน.xlsx', bytes: sampleFileBytes.xlsx}
   const fields = {...asked, population: 'workbook', size: '1', version: '2'}
-  const unknown = await uploadAsApiClient(auditor, `${path}/sample`, {...fields, column: 'ไม่มี'}, book.bytes)
-  t.is(unknown.status, 422)
-  t.regex(await unknown.text(), /"column"/)
-  t.is((await auditor.client.upload(`${path}/sample`, {...fields, column: 'ชื่อ'}, book)).status, 303)
+  const unknown = await auditor.client.upload(`${path}/sample`, {...fields, column: 'ไม่มี'}, book)
+  t.like(await followToImportPreview(auditor.client, unknown), {questions: [{column: 'ชื่อ'}], confirms: false})
+  t.is((await importTable(auditor.client, `${path}/sample`, {...fields, column: 'ชื่อ'}, book)).status, 303)
   const again = (await read(auditor, path)).sample
   t.deepEqual(again.drawn, [{number: 1, text: 'มุกดา'}])
   t.is(again.source, 'ทะเบียน.xlsx · ชื่อ')

@@ -175,7 +175,7 @@ test('importing the findings export recognises both external and internal findin
   const file = await fetch(`${client.url}/audit/findings/export.xlsx`, {headers: {cookie: client.cookie ?? ''}})
   const sent = await client.upload(
     '/audit/findings/import',
-    {confirmed: ''},
+    {},
     {field: 'file', name: 'ก.xlsx', bytes: await file.bytes()},
   )
   t.like(await followToImportPreview(client, sent), {taken: 0, questions: {length: 0}, rows: {known: [2, 3]}})
@@ -192,7 +192,7 @@ test('the findings import accepts the severity column’s former heading, which 
   t.is(headings.length, 1)
   for (const cell of headings) cell.v = 'ความรุนแรง'
   const bytes = write(book, {type: 'buffer', bookType: 'xlsx'})
-  const sent = await client.upload('/audit/findings/import', {confirmed: ''}, {field: 'file', name: 'ก.xlsx', bytes})
+  const sent = await client.upload('/audit/findings/import', {}, {field: 'file', name: 'ก.xlsx', bytes})
   t.like(await followToImportPreview(client, sent), {questions: {length: 0}, rows: {known: [2]}})
 })
 

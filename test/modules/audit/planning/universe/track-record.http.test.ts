@@ -7,6 +7,7 @@ import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../suppo
 import {auditableInput} from '../../../../support/modules/audit/auditables.ts'
 import {setUpOpenedEngagement} from '../../../../support/modules/audit/engagements.ts'
 import {setUpAuditInFieldwork} from '../../../../support/modules/audit/findings.ts'
+import {acceptOtherImportTarget} from '../../../../support/services/import-table.ts'
 
 const list = '/audit/universe'
 const road = 'โครงการปรับปรุงถนน'
@@ -107,7 +108,8 @@ test('the export includes the audit history, and importing it into another year 
   const bytes = Buffer.from(
     await (await fetch(`${client.url}${list}/export.xlsx?year=2572`, {headers: {cookie}})).arrayBuffer(),
   )
-  const {location} = await client.upload(`${list}/import`, {year: '2573'}, {field: 'file', name: 'ขอบเขต.xlsx', bytes})
+  const sent = await client.upload(`${list}/import`, {year: '2573'}, {field: 'file', name: 'ขอบเขต.xlsx', bytes})
+  const {location} = await acceptOtherImportTarget(client, sent)
   await postAndAssertAccepted(t, chief, `${location}/application`)
   const {href} = await listed(2573)
   t.deepEqual(await said(href), ['18 ธันวาคม พ.ศ. 2569', '3'])

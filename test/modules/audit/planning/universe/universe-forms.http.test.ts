@@ -25,7 +25,7 @@ const csv = (...lines: string[]) => Buffer.from(lines.join('\n'))
 async function desk(t: ExecutionContext) {
   const office = await setUpAuditOffice(t)
   const send = async (bytes: Uint8Array, {client} = office.auditor) =>
-    (await client.upload('/audit/universe/import', {year: '2571'}, {field: 'file', name: 'ก.xlsx', bytes})).location ??
+    (await client.upload('/audit/universe/import', {year: '2570'}, {field: 'file', name: 'ก.xlsx', bytes})).location ??
     ''
   async function rowsAt(
     address: string | null,

@@ -3,7 +3,6 @@ import {newId} from '#lib'
 import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {universeColumns} from '#modules/audit/planning/universe/universe-columns.ts'
 import {buildRawWorkbook} from '../../../../lib/sheets/parse/raw-workbook.ts'
-import {uploadAsApiClient} from '../../../../support/formats/table-answers.ts'
 import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {auditableInput, insertManyAuditables} from '../../../../support/modules/audit/auditables.ts'
@@ -113,9 +112,9 @@ test('discarding an import deletes its preview and adds no auditable areas, and 
 test('an unreadable or empty file, or one that lacks a column, is rejected with an error at the file field', async (t) => {
   const {auditor} = await setUpAuditOffice(t)
   const lacking = writeWorkbook({sheet: 'x', headings: ['หน่วยรับตรวจ', 'งบประมาณ'], rows: [['ก', 1]]})
-  const refused = await uploadAsApiClient(auditor, `${list}/import`, {year: '2571'}, await lacking)
+  const refused = await upload(auditor, await lacking)
   t.is(refused.status, 422)
-  t.regex(await refused.text(), /ประเภท, ชื่อโครงการ\/กิจกรรม/)
+  t.regex(refused.text, /ประเภท, ชื่อโครงการ\/กิจกรรม/)
   const told: [Uint8Array, RegExp][] = [
     [await fileOf([]), /ไม่มี/],
     [Buffer.from('%PDF-1.7 แผน'), /./],
