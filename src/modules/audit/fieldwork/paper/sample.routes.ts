@@ -3,7 +3,15 @@ import {invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {importPreviewOptions, receiveUploadedTable} from '#services/imports'
-import {type Ctx, type FormResult, getCallerWithSubmissionId, type Routes, sendWorkbook, translatorFor} from '#web'
+import {
+  type Ctx,
+  type FormResult,
+  type FormSubmissionContext,
+  getCallerWithSubmissionId,
+  type Routes,
+  sendWorkbook,
+  translatorFor,
+} from '#web'
 import {defaultSamplingPlan, toSamplingPlan, validateSamplingPlan} from '../../analytics/sampling/plan.fields.ts'
 import {buildSamplePrint} from './paper-print.page.ts'
 import {createWorkingPaperFormGroup, withUnitNamesAsOfSignOff, workingPaperRoute} from './paper-route.ts'
@@ -35,7 +43,7 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
       assertCanEditWorkingPapers(file, ctx)
       return [...validateSamplePopulation(input), ...validateSamplingPlan(input)]
     },
-    handle: ({paper}, input, {version, ctx}) => draw(ctx, deps, paper, {...input, version}),
+    handle: ({paper}, input, submission) => draw(submission, deps, paper, input),
     ...importPreviewOptions,
   })
   router.get(`${workingPaperRoute}/sample/print`, (ctx) => printSample(ctx, deps))
@@ -43,12 +51,13 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
 }
 
 async function draw(
-  ctx: Ctx,
+  submission: FormSubmissionContext,
   deps: Deps,
   paper: WorkingPaperRow,
-  input: SampleInput & {version: number},
+  input: SampleInput,
 ): Promise<FormResult> {
-  const {size, method, version, column} = input
+  const {ctx, version} = submission
+  const {size, method, column} = input
   const drawing = {size, method, seed: input.seed ?? generateSampleSeed(), plan: toSamplingPlan(input), version}
   if (input.population !== 'workbook') {
     const params = {...readSamplePopulationFromForm(input), ...drawing}
@@ -59,7 +68,7 @@ async function draw(
     return {location, flash: {key: 'paper.said.sampled'}}
   }
   const about = {id: paper.engagementId, paperId: paper.id, column: column ?? '', drawing: JSON.stringify(drawing)}
-  return receiveUploadedTable({ctx}, deps, 'population', about).catch((error) => {
+  return receiveUploadedTable(submission, deps, 'population', about).catch((error) => {
     // If the import fails because the file lacks the heading, show the error at the field in which the heading was
     // entered.
     const {key, values} = error.problems?.[0]?.message ?? {}

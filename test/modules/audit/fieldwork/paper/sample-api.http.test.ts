@@ -1,7 +1,7 @@
 import test from 'ava'
 import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {setUpWorkingPaperOffice, workingPaperInput} from '../../../../support/modules/audit/working-papers.ts'
-import {createApiClient} from '../../../../support/services/tokens.ts'
+import {answerAll, createApiClient} from '../../../../support/services/tokens.ts'
 
 const buildCsv = (...lines: string[]) => ({field: 'file', name: 'ทะเบียน.csv', bytes: Buffer.from(lines.join('\n'))})
 
@@ -24,4 +24,17 @@ test('a team auditor’s program draws a repeatable sample from a column of a fi
   t.is(sample.drawn[0].text, `ฎ.${sample.drawn[0].number}`)
   t.deepEqual((await readPageJson(auditor, paper)).sample.drawn, sample.drawn)
   t.deepEqual((await draw({population: 'workbook'})).json().sample, sample)
+})
+
+test('a program is asked about a file of another year, and the sample is drawn only with its answer', async (t) => {
+  const {auditor, engagementId} = await setUpWorkingPaperOffice(t)
+  const papers = `/audit/engagements/${engagementId}/papers`
+  const paper = await postAndAssertAccepted(t, auditor, papers, {...workingPaperInput, reference: 'A-1'})
+  const program = await createApiClient(auditor.client)
+  const file = buildCsv('ทะเบียนคุมฎีกา ประจำปีงบประมาณ พ.ศ. 2560', 'ลำดับ,เลขที่ฎีกา', ...rows)
+  const fields = {column: 'เลขที่ฎีกา', size: '4'}
+  const asked = await program.upload(`${paper}/sample`, fields, file)
+  t.deepEqual([asked.status, (await readPageJson(auditor, paper)).sample], [409, null], asked.text)
+  const drawn = await program.upload(`${paper}/sample`, {...fields, answers: JSON.stringify(answerAll(asked))}, file)
+  t.like(drawn.json(), {sample: {count: 12, size: 4}}, drawn.text)
 })
