@@ -2,7 +2,7 @@
 // matter may concern the caller, who then may not read it.
 import {z} from 'zod'
 import {orNotFound} from '#lib'
-import {type ApiRequest, formOperation, formReadOperation, input, output} from '#services/api'
+import {formOperation, formReadOperation, input, output} from '#services/api'
 import {positionsExcludableFromMatter} from '../concern/concern.ts'
 import {matterNatures, matterNumber, matterPath, petitionerKinds, replyChannels} from '../matter/matter.ts'
 import type {registerNewMatter} from './entry.actions.ts'
@@ -25,9 +25,6 @@ const receipt = z
   .meta({id: 'MatterReceipt'})
 
 type Registration = Awaited<ReturnType<typeof registerNewMatter>>
-
-/** The result of each request's action. Only a hash of the receipt code is stored, so the code cannot be read again. */
-const registrations = new WeakMap<ApiRequest, Registration>()
 
 const addMatter = formOperation({
   path: newMatterPath,
@@ -67,12 +64,10 @@ const addMatter = formOperation({
   },
   creates: true,
   answer: receipt,
-  locate(registration: Registration, request) {
-    registrations.set(request, registration)
-    return matterPath(registration.matter.id)
-  },
-  async present(request, {id, location}) {
-    const {matter, code} = orNotFound(registrations.get(request))
+  locate: ({matter}: Registration) => matterPath(matter.id),
+  // Only a hash of the receipt code is stored, so the code comes from the action's result.
+  async present(request, {id, location, result}) {
+    const {matter, code} = orNotFound(result as Registration | undefined)
     const follow = await findMatterTrackingUrl(request.ctx, request.deps)
     return {id, href: location, number: matterNumber(matter), receivedOn: matter.receivedOn, code, follow}
   },
