@@ -4,7 +4,7 @@ import {sql} from 'kysely'
 import {migrate, openDatabase} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {duplicatesPath} from '#modules/personnel/duplicate/former-file.ts'
-import {rosterPath} from '#modules/personnel/roster/roster.ts'
+import {officialsPath} from '#modules/personnel/official/official.ts'
 import {type Client, depsWithDatabase, serve} from '../test/support/app.ts'
 import {emptyDatabaseUrl} from '../test/support/database.ts'
 import {copyFileIntoServer} from '../test/support/databases/servers/copy-into-server.ts'
@@ -85,7 +85,11 @@ for (const {account} of demoPeople) {
   const small = await inSmall(account)
   const large = await inLarge(account)
   const menu = ['/', ...linksOn((await small.get('/')).text, 'class="rail-link')]
-  const pages = new Set([...menu, rosterPath, duplicatesPath])
+  const pages = new Set([
+    ...menu,
+    `${officialsPath}?columns=positionTitle,level,agency,age,service,retiresOn`,
+    duplicatesPath,
+  ])
   for (const page of pages) {
     const {text, ms} = await open(small, page)
     if (menu.includes(page)) for (const href of linksOn(text)) pages.add(href)

@@ -62,7 +62,7 @@ function toWorkbookCell(
 }
 
 /** Lists the columns that a roster shows or filters by, because both disclose the column's data. */
-export const listUsedRosterColumns = ({choice}: Roster): RosterColumnName[] => [
+const listUsedRosterColumns = ({choice}: Roster): RosterColumnName[] => [
   ...new Set([...choice.columns, ...buildRosterFilters(choice).map(({name}) => name)]),
 ]
 

@@ -1,10 +1,8 @@
-import {canSome, type Translate} from '#core'
+import type {Translate} from '#core'
 import {type ColumnValue, hiddenValue} from '#services/lists'
 import {formatBaht, formatDay, maskNationalId} from '#thai'
-import {buildPager, type PageViewerContext, pageHead, withQuery} from '#web'
-import {encodeOfficialListCursor, officialFilterToParams, officialListPageSize} from '../official/list/list.ts'
-import {officialPath, officialsPath} from '../official/official.ts'
-import type {OfficialListCursor} from '../official/search/index.ts'
+import {type PageViewerContext, withQuery} from '#web'
+import {officialFilterToParams} from '../official/list/list.ts'
 import {
   formatRosterFilterValue,
   parseRosterStaffListFilter,
@@ -24,20 +22,6 @@ import {
 } from './columns.ts'
 import type {Roster} from './roster.read.ts'
 import type {RosterRow} from './roster.store.ts'
-import {rosterOptionsFormPath, rosterPath} from './roster.ts'
-
-/** Loads one page of a roster. The total is counted only for the first page. */
-async function pageOf(roster: Roster, after: OfficialListCursor | null) {
-  const rows: RosterRow[] = []
-  let total = 0
-  for await (const batch of roster.batches(after)) {
-    rows.push(...batch.slice(0, officialListPageSize - rows.length))
-    total += batch.length
-    if (total > officialListPageSize)
-      return {rows, total: after ? null : (await roster.rowsWith([])).length, last: rows.at(-1)}
-  }
-  return {rows, total: after ? null : total, last: undefined}
-}
 
 export const buildRosterHeadings = (names: readonly RosterColumnName[], t: Translate) =>
   names.map((name) => ({
@@ -56,46 +40,6 @@ export const buildRosterCells = (
     const value = readRosterCell(head.name, row, facts)
     return {...head, text: textOf(head.name, value, facts, reader), isQuiet: value === null || value === hiddenValue}
   })
-
-/**
- * Builds the roster's JSON page for API clients. Browsers are redirected to the staff list, which shows the same rows.
- */
-export async function rosterPage(roster: Roster, after: OfficialListCursor | null, reader: PageViewerContext) {
-  const {choice, day} = roster
-  const {ability, t} = reader
-  const {rows, total, last} = await pageOf(roster, after)
-  const facts = await roster.factsOf(rows, choice.columns)
-  const query = toRosterQueryParams(choice)
-  const heads = buildRosterHeadings(choice.columns, t)
-  const sentence = choice.status === null ? 'roster.sentenceInService' : 'roster.sentence'
-  const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official')
-  return {
-    ...pageHead(t('roster.title'), {label: t('personnel.official.list.title'), href: officialsPath}),
-    lead: total === null ? t('roster.continued', {day}) : t(sentence, {count: total, day}),
-    notes: listRosterCaveats(
-      roster,
-      choice.columns.includes('age') || (choice.ageFrom ?? choice.ageTo) !== null,
-      reader,
-    ),
-    choose: withQuery(rosterOptionsFormPath, query),
-    export: mayExport ? {href: withQuery(`${rosterPath}/export.xlsx`, query), count: null} : null,
-    chips: buildRosterFilterChips(roster, rosterPath, reader),
-    clear: withQuery(rosterPath, {columns: query.columns}),
-    columns: heads,
-    items: rows.map((row) => ({
-      id: row.id,
-      href: officialPath(row.id),
-      name: row.name,
-      cells: buildRosterCells(heads, row, facts, reader),
-    })),
-    total,
-    pager: buildPager(
-      after && withQuery(rosterPath, query),
-      last ? withQuery(rosterPath, {...query, after: encodeOfficialListCursor(last)}) : null,
-    ),
-    empty: {why: t('roster.none'), todo: t('roster.chooseOtherwise'), action: null},
-  }
-}
 
 function textOf(
   name: RosterColumnName,

@@ -7,15 +7,12 @@ import {
   field,
   formGroup,
   getCallerWithSubmissionId,
-  getPageViewerContext,
   parseQueryParams,
   type Routes,
-  wantsJson,
   withdrawalForm,
   withQuery,
 } from '#web'
 import {exportRosterJob} from '../abilities.ts'
-import {parseOfficialListCursor} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
@@ -26,26 +23,11 @@ import {
   validateRosterRanges,
 } from './choice.ts'
 import {savedRosterListWithdrawal, saveRosterList} from './roster.actions.ts'
-import {listUsedRosterColumns, recordRosterViewed, rosterSheet} from './roster.export.ts'
-import {rosterPage} from './roster.page.ts'
-import {createRosterLoader} from './roster.read.ts'
+import {rosterSheet} from './roster.export.ts'
 import {canListOfficials, rosterOptionsFormPath, rosterPath, savedRosterLists} from './roster.ts'
-import {readSavedLists} from './saved-lists.ts'
 import {staffListPath} from './staff-list.ts'
 
 export function rosterRoutes(router: Routes, deps: Deps): void {
-  router.get(rosterPath, async (ctx) => {
-    const choice = requireChoice(ctx)
-    if (!wantsJson(ctx)) {
-      ctx.status = 303
-      return ctx.redirect(staffListPath(choice))
-    }
-    const reader = getPageViewerContext(ctx, deps)
-    const roster = await createRosterLoader(deps, reader.ability, 'read', choice)
-    const page = await rosterPage(roster, parseOfficialListCursor({after: parseQueryParams(ctx).after}).from, reader)
-    await recordRosterViewed(deps, ctx.state.caller, roster, listUsedRosterColumns(roster), page.items.length)
-    ctx.body = {...page, saved: await readSavedLists(deps, reader)}
-  })
   exportRoutes(router, deps, {
     list: rosterPath,
     title: 'roster.title',
@@ -67,7 +49,7 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
     view: 'personnel/roster/choice',
     async handle(_, {name, ...choice}, {ctx}) {
       const query = withQuery('', toRosterQueryParams(choice)).slice(1)
-      const path = withQuery(rosterPath, toRosterQueryParams(choice))
+      const path = staffListPath(toRosterQueryParams(choice), ctx.state.caller.ability)
       if (name !== null)
         await transact(deps, getCallerWithSubmissionId(ctx), (tx) => saveRosterList(tx, name, query).then(() => path))
       return {path, name}
@@ -80,7 +62,7 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
     load: createRecordByIdLoader(deps, savedRosterLists, 'edit'),
     ...withdrawalForm(deps, savedRosterListWithdrawal),
     fields: {},
-    redirect: (_result, _list, ctx) => (wantsJson(ctx) ? rosterPath : officialsPath),
+    redirect: () => officialsPath,
   })
 }
 

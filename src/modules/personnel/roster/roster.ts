@@ -7,11 +7,12 @@ declare module '#core' {
     SavedList: 'read' | 'edit'
   }
   interface Database {
-    /** A user's saved choice of roster columns and filters. `query` is the roster URL's query string. */
+    /** A user's saved choice of roster columns and filters. `query` holds them as a query string. */
     savedList: {id: string; accountId: string; name: string; query: string; recordedAt: string}
   }
 }
 
+/** The prefix of a roster's form and export. The rows themselves are shown by the staff list. */
 export const rosterPath = '/personnel/lists'
 export const rosterOptionsFormPath = `${rosterPath}/choice`
 export const staffStatisticsPath = '/personnel/statistics'

@@ -73,12 +73,17 @@ function toRosterFilters(filter: OfficialListFilter) {
   return {status: status === inServiceStatusFilterValue ? '' : status, within: String(new URLSearchParams(own))}
 }
 
-/** Returns the URL that shows the staff list with the given roster columns and filters. */
-export function staffListPath(choice: RosterOptionsInput): string {
-  const {within, kind, status, asOf} = choice
-  const details = detailFields.map((name) => [toStaffListParameter(name), choice[name]?.toString()])
-  const own = Object.fromEntries(new URLSearchParams(within ?? ''))
-  return withQuery(officialsPath, {...own, ...(kind && {kind}), status, asOf, ...Object.fromEntries(details)})
+/**
+ * Returns the URL that shows the staff list with a roster's columns and filters. A roster without columns gets the
+ * default ones.
+ * @param query the roster's query parameters, as `toRosterQueryParams` makes them and a saved list stores them
+ */
+export function staffListPath(query: Record<string, string | number | null>, ability: Ability): string {
+  const {within, kind, status, asOf} = query
+  const details = Object.fromEntries(detailFields.map((name) => [toStaffListParameter(name), query[name]]))
+  const columns = query.columns || listDefaultRosterColumns(ability).join(',')
+  const own = Object.fromEntries(new URLSearchParams(String(within ?? '')))
+  return withQuery(officialsPath, {...own, ...(kind && {kind}), status, asOf, ...details, columns})
 }
 
 /**

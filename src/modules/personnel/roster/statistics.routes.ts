@@ -29,7 +29,8 @@ import {
 import {canReadRosterColumn} from './columns.ts'
 import {buildRosterFilterChips, listRosterCaveats} from './roster.page.ts'
 import {createRosterLoader, type Roster} from './roster.read.ts'
-import {canListOfficials, rosterPath, staffStatisticsPath} from './roster.ts'
+import {canListOfficials, staffStatisticsPath} from './roster.ts'
+import {staffListPath} from './staff-list.ts'
 
 /** The dimensions by which the staff statistics count a roster's officials. */
 const dimensions = ['sex', 'kind', 'educationLevel', 'age', 'level', 'agency'] as const
@@ -148,7 +149,7 @@ async function figuresOf(ctx: Ctx, deps: Deps) {
     const rows = groups.map(({label, count, filter}) => ({
       label,
       count,
-      ...(filter && count > 0 && {href: withQuery(rosterPath, {...query, ...filter})}),
+      ...(filter && count > 0 && {href: staffListPath({...query, ...filter}, reader.ability)}),
     }))
     return {name, title, groups: rows, chart: buildBarChart(title, rows, t)}
   })

@@ -17,15 +17,17 @@ import {
   rosterRowTexts,
   setUpStaffListOffice,
 } from '../../../support/modules/personnel/roster.ts'
+import {parseHtmlForms} from '../../../tools/compare/html.ts'
 
 const lists = '/personnel/lists'
+const staff = '/personnel/officials'
 const statistics = '/personnel/statistics'
 
-const listed = async (client: Client, query: string) =>
-  rosterRowTexts((await client.getJson(`${lists}?${query}`)).json())
+/** Opens the staff list with the filter that a browser gets by default, unless the query has a status. */
+const openList = async (client: Client, path: string) =>
+  (await client.getJson(/[?&]status=/.test(path) ? path : `${path}&status=in-service`)).json()
 
-/** Requests a roster as a browser does, following the redirect to the staff list. */
-const inBrowser = async (client: Client, path: string) => client.get((await client.get(path)).location ?? '')
+const listed = async (client: Client, query: string) => rosterRowTexts(await openList(client, `${staff}?${query}`))
 
 async function workbook({url, cookie}: Client, path: string) {
   const answer = await fetch(url + path, {headers: {cookie: cookie ?? ''}})
@@ -56,7 +58,7 @@ test('a custom staff list shows the chosen columns, and can be filtered by age, 
   t.deepEqual(await names('ageTo=54&serviceFrom=30'), ['ขจร'])
   t.deepEqual(await names('retiresOnFrom=2/10/2575'), ['คมสัน'])
   t.deepEqual(await names('status=พ้นจากราชการ'), ['งาม'])
-  t.deepEqual(await listStatusOrHtmlErrors(await inBrowser(hr, `${lists}?ageFrom=55`)), [])
+  t.deepEqual(await listStatusOrHtmlErrors(await hr.get(`${staff}?ageFrom=55`)), [])
 })
 
 test('the age column matches a calendar calculation on any as-of date', async (t) => {
@@ -81,31 +83,36 @@ test('years of service exclude breaks, and a list as of a past date shows that d
   const {id} = await add('กมล', {enteredOn: '1/10/2555'})
   await postOfficialCorrection(hr, id, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/10/2566'})
   await postOfficialCorrection(hr, id, {status: 'ปฏิบัติราชการ', statusManner: 'change', statusSince: '1/10/2568'})
-  await postOfficialCorrection(hr, id, {salary: '30000', salaryManner: 'change', salarySince: '1/10/2569'})
+  await postOfficialCorrection(hr, id, {
+    salary: '30000',
+    unusualConfirmed: 'yes',
+    salaryManner: 'change',
+    salarySince: '1/10/2569',
+  })
   await postOfficialCorrection(hr, id, {salary: '31000', salaryManner: 'change', salarySince: '1/12/2569'})
   t.deepEqual(await listed(hr, 'columns=service,salary'), [['นายกมล ใจดี', '12', '31,000']])
   t.deepEqual(await listed(hr, 'columns=service,salary&asOf=1/11/2569'), [['นายกมล ใจดี', '12', '30,000']])
   t.deepEqual(await listed(hr, 'asOf=1/1/2567'), [])
   t.deepEqual(await listed(hr, 'columns=service,level&asOf=1/1/2560'), [['นายกมล ใจดี', '4', 'ยังไม่ได้บันทึก']])
-  t.is((await listed(hr, 'asOf=30/9/2591')).length, 1)
-  t.is((await listed(hr, 'asOf=1/10/2591')).length, 0, 'he has retired by then')
+  t.is((await listed(hr, 'columns=age&asOf=30/9/2591')).length, 1)
+  t.is((await listed(hr, 'columns=age&asOf=1/10/2591')).length, 0, 'he has retired by then')
 })
 
 test('national ID and salary appear only when their columns are chosen, and each such view is recorded in the trail', async (t) => {
   const {deps, hr, add} = await setUpStaffListOffice(t)
   await add('กมล')
-  for (const text of [(await inBrowser(hr, lists)).text, await workbook(hr, `${lists}/export.xlsx`)])
+  for (const text of [(await hr.get(staff)).text, await workbook(hr, `${lists}/export.xlsx`)])
     t.notRegex(text, new RegExp(`25,?470|x-xxxx|${fakeNationalId(1)}`))
-  const page = await hr.getJson(`${lists}?columns=salary,nationalId`)
-  t.regex(page.text, /25,470.*x-xxxx/)
+  const page = await hr.get(`${staff}?columns=salary,nationalId`)
+  t.regex(page.text, /25,470.*x-xxxx/s)
   t.false(page.text.includes(fakeNationalId(1)))
   t.regex(
     await workbook(hr, `${lists}/export.xlsx?columns=salary,nationalId`),
     new RegExp(`25470.*${fakeNationalId(1)}`),
   )
-  await inBrowser(hr, `${lists}?columns=positionTitle`)
+  await hr.get(`${staff}?columns=positionTitle`)
   const looks = deps.db.selectFrom('event').select('id').where('type', '=', 'personnel.roster.viewed')
-  t.is((await looks.execute()).length, 2)
+  t.is((await looks.execute()).length, 1)
 })
 
 test('a column that the reader may not read is neither offered nor shown, and cannot be inferred through filters', async (t) => {
@@ -125,7 +132,7 @@ test('a column that the reader may not read is neither offered nor shown, and ca
   t.deepEqual(Object.keys(await counts(reader)), ['sex', 'kind', 'level', 'agency'])
   t.is((await reader.get(`${lists}/export.xlsx`)).status, 403)
   const plain = await as(null, own, colleague.id)
-  for (const path of [lists, `${lists}/choice`, statistics]) t.is((await plain.get(path)).status, 404, path)
+  for (const path of [`${lists}/choice`, statistics]) t.is((await plain.get(path)).status, 404, path)
 })
 
 test('the governor cannot infer an official’s birthday by listing ages as of consecutive dates', async (t) => {
@@ -139,8 +146,8 @@ test('the governor cannot infer an official’s birthday by listing ages as of c
 
 test('a saved list is private to its owner, is replaced when saved under the same name, and can be deleted', async (t) => {
   const {hr, as} = await setUpStaffListOffice(t)
-  const saved = async (client: Client) => (await client.getJson(lists)).json().saved
-  t.is((await hr.post(`${lists}/choice`, {columns: ['age', 'sex']})).location, `${lists}?columns=age%2Csex`)
+  const saved = async (client: Client) => (await client.getJson(staff)).json().saved
+  t.is((await hr.post(`${lists}/choice`, {columns: ['age', 'sex']})).location, `${staff}?columns=age%2Csex`)
   t.deepEqual(await saved(hr), [])
   await hr.post(`${lists}/choice`, {columns: 'age', ageFrom: '50', name: 'อาวุโส'})
   const sent = await hr.post(`${lists}/choice`, {columns: 'age', ageFrom: '55', name: 'อาวุโส'})
@@ -162,7 +169,7 @@ test('invalid list options are all reported at their fields, and the form keeps 
   t.is(figures.status, 422)
   t.regex(figures.text, /href="#f-asOf".*value="31\/2\/2569"/s)
   for (const query of ['columns=constructor', 'sex=x', 'ageFrom=-1'])
-    t.is((await hr.get(`${lists}?${query}`)).status, 422)
+    t.is((await hr.get(`${staff}?${query}`)).status, 422)
   t.deepEqual(await listed(hr, 'agency=nowhere&after=%00'), [])
 })
 
@@ -184,7 +191,7 @@ test('staff statistics show "not recorded" and "none" as different groups, and e
         groups.reduce((sum, {count}) => sum + count, 0),
         total,
       )
-      for (const {href, count} of groups) if (href) t.is((await hr.getJson(href)).json().total, count, href)
+      for (const {href, count} of groups) if (href) t.is((await openList(hr, href)).total, count, href)
     }
   }
   t.regex(await workbook(hr, `${statistics}/export.xlsx`), /ปริญญาโท.*33\.3/)
@@ -204,10 +211,10 @@ test('a staff list that is loaded in several batches has the correct total, and 
   })
   t.deepEqual((await counts(hr)).sex, {ชาย: 990, หญิง: 110})
   const ids: string[] = []
-  for (let path = `${lists}?sex=หญิง`; path; ) {
-    const {items, pager} = (await hr.getJson(path)).json()
+  for (let path = `${staff}?sex=หญิง`; path; ) {
+    const {items, next} = await openList(hr, path)
     ids.push(...items.map(({id}: {id: string}) => id))
-    path = pager.next
+    path = next
   }
   t.deepEqual(ids, rows.flatMap(({id, title}) => (title === 'นาง' ? id : [])).sort())
 })
@@ -232,13 +239,17 @@ test('the column chooser keeps the filters of the officials list', async (t) => 
   const {hr, add} = await setUpStaffListOffice(t)
   await add('กมล', {})
   await add('งาม', {status: 'พ้นจากราชการ'})
-  const page = async (path: string) => (await hr.getJson(path)).json()
   const names = ({items}: {items: {name: string}[]}) => items.map(({name}) => name)
-  for (const query of ['', 'q=งาม', 'status=ปฏิบัติราชการ', 'unit=none', 'q=กมล&asOf=2026-12-01']) {
-    const officials = await page(`/personnel/officials?${query}`)
-    t.deepEqual(names(await page(officials.chooseColumns)), names(officials), query)
+  const queries = ['status=all', 'status=all&q=งาม', 'status=ปฏิบัติราชการ', 'unit=none', 'q=กมล&asOf=2026-12-01']
+  for (const query of queries) {
+    const officials = await openList(hr, `${staff}?${query}`)
+    const [form] = parseHtmlForms((await hr.get(officials.choose)).text, officials.choose).filter(({action}) =>
+      action.startsWith(`${lists}/choice`),
+    )
+    const chosen = await hr.post(
+      `${lists}/choice`,
+      Object.fromEntries(form!.fields.map(({name, value}) => [name, value])),
+    )
+    t.deepEqual(names(await openList(hr, chosen.location ?? '')), names(officials), query)
   }
-  const {choose} = await page((await page('/personnel/officials?q=งาม')).chooseColumns)
-  t.regex((await hr.get(choose)).text, /name="within" value="q/)
-  t.regex((await page(lists)).lead, /ยังรับราชการ 1 คน/)
 })

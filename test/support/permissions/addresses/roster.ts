@@ -19,7 +19,6 @@ const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST 
  * types.
  */
 export const buildRosterRouteAccess = (officials: TestAccountName[]): Record<string, RouteAccess> => ({
-  'GET /personnel/lists': readsFiles,
   ...form('/personnel/lists/choice', readsFiles),
   'POST /personnel/lists/:id/removal': readsFiles,
   ...form('/personnel/lists/export', registers),

@@ -1,9 +1,7 @@
 import type {Translate} from '#core'
 import {createObjectCache} from '#lib'
-import {readNationalId} from '#thai'
 import {pageHead, withQuery} from '#web'
 import {importsPath} from '../../import/import.ts'
-import {rosterPath} from '../../roster/roster.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
 import {asOfDatesToQueryParams, buildAsOfControls, type PointInTimeQueryParams} from '../moment/moment.page.ts'
 import {formatPositionLevel, officialsPath} from '../official.ts'
@@ -54,7 +52,6 @@ type FilterControls = {
   filters: {href: string; count: number}
   chips: {label: string; href: string}[]
   clear: string
-  chooseColumns: string
 }
 
 /** Lists the filters that the user has set, as query parameters. The default status, in service, is left out. */
@@ -81,27 +78,12 @@ function makeFrame(filter: OfficialListFilter, directory: UnitDirectory): Filter
       href: withQuery(officialsPath, officialFilterToParams(filter, [name])),
     })),
     clear: withQuery(officialsPath, filter.text === '' ? [] : [['q', filter.text]]),
-    chooseColumns: buildRosterLink(filter),
   }
-}
-
-/**
- * Links to the roster page, which shows the same officials with columns that the user chooses. If the search text is a
- * national ID, it is left out of the link, because a roster's filters can be saved.
- */
-function buildRosterLink(filter: OfficialListFilter): string {
-  const {personnelType: kind = null, status = allStatusesFilterValue} = filter.only
-  const others = officialFilterToParams(filter, ['kind', 'status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
-  return withQuery(rosterPath, {
-    kind,
-    status: status === inServiceStatusFilterValue ? null : status,
-    within: String(new URLSearchParams(others)) || null,
-  })
 }
 
 /** Builds the list's controls with extra query parameters, such as a past date, that all their links preserve. */
 function frameWith(filter: OfficialListFilter, directory: UnitDirectory, carried: [string, string][]): FilterControls {
-  const {query, search, filters, chips, clear, chooseColumns} = makeFrame(filter, directory)
+  const {query, search, filters, chips, clear} = makeFrame(filter, directory)
   const added = String(new URLSearchParams(carried))
   const to = (href: string) => `${href}${href.includes('?') ? '&' : '?'}${added}`
   return {
@@ -110,7 +92,6 @@ function frameWith(filter: OfficialListFilter, directory: UnitDirectory, carried
     filters: {...filters, href: to(filters.href)},
     chips: chips.map(({label, href}) => ({label, href: to(href)})),
     clear: to(clear),
-    chooseColumns: to(chooseColumns),
   }
 }
 
@@ -130,7 +111,7 @@ export function officialsPage(
   const {rows, filter, directory, total, earlier, later, asked: params} = read
   const {moment} = params
   const carried = [...asOfDatesToQueryParams(moment), ...details]
-  const {query, search, filters, chips, clear, chooseColumns} =
+  const {query, search, filters, chips, clear} =
     carried.length > 0 ? frameWith(filter, directory, carried) : frameOf(filter, directory)
   const then = moment ? `?${new URLSearchParams(asOfDatesToQueryParams(moment))}` : ''
   const first = rows[0]
@@ -144,7 +125,6 @@ export function officialsPage(
       chip.label === allStatusesFilterValue ? {...chip, label: t('roster.anyStatus')} : chip,
     ),
     clear: details.length > 0 ? withQuery(officialsPath, asOfDatesToQueryParams(moment)) : clear,
-    chooseColumns: can.count ? chooseColumns : null,
     moment: buildAsOfControls(
       params,
       {

@@ -87,7 +87,7 @@ test('sorting by a column shows that column, and the workbook has the same order
   t.is(page.items[0].cells[0].text, '1 ต.ค. 2560')
   t.regex((await downloadWorkbookAsCsv(hr, page.export[0].href)).text, /ขจร.*\n.*กมล/)
   const saved = await hr.post('/personnel/lists/choice', {within: 'sort=positionSince', name: 'นานที่สุด'})
-  t.deepEqual(await namesAt(hr, (await hr.get(saved.location ?? '')).location ?? ''), ['ขจร', 'กมล'])
+  t.deepEqual(await namesAt(hr, saved.location ?? ''), ['ขจร', 'กมล'])
 })
 
 test('a reader who may not see salary or age cannot sort or count by them, and HR’s view of salaries is recorded', async (t) => {
