@@ -6,7 +6,6 @@ import {appraisalSegmentRoutes} from './appraisal/share.routes.ts'
 import {unitAssessorRoutes} from './assessor/unit-assessor.routes.ts'
 import {honoursRoutes} from './calibration/honours/index.ts'
 import {appraisalProgressRoutes} from './calibration/progress/index.ts'
-import {salaryAnnexRoutes} from './calibration/salary-annex/salary-annex.routes.ts'
 import {appraisalScoresRoutes} from './calibration/scores/index.ts'
 import {appraisalScreeningRoutes} from './calibration/screening/index.ts'
 import {scoreDistributionRoutes} from './calibration/spread/index.ts'
@@ -51,7 +50,6 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   appraisalScoresRoutes(router, deps)
   appraisalScreeningRoutes(router, deps)
   honoursRoutes(router, deps)
-  salaryAnnexRoutes(router, deps)
   roundRoutes(router, deps)
   paperScoresRoutes(router, deps)
   appraisalRoutes(router, deps)

@@ -154,7 +154,7 @@ test('destroying an appraisal round removes its forms and documents, but keeps p
   }
   t.is((await admin.get(round)).status, 404)
   const query = `?round=${idOf(round)}`
-  const ofRound = ['print', 'honours', 'honours/print', 'salary-annex.xlsx', 'screening', 'edit']
+  const ofRound = ['print', 'honours', 'honours/print', 'screening', 'edit']
   for (const page of [address, `/appraisal/scores${query}`, ...ofRound.map((name) => `${round}/${name}`)])
     t.is((await hr.get(page)).status, 404, page)
   for (const step of ['forms', 'results', 'honours', 'removal', 'opinions', 'reminders/agree'])

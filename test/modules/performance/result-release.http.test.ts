@@ -1,7 +1,5 @@
 import test from 'ava'
-import {formatCellAsText, writeWorkbook} from '#lib/sheets'
 import {roundsPath} from '#modules/salary/round/round.ts'
-import {parseSheet} from '../../support/formats/sheet.ts'
 import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
 import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../support/modules/integrity/screening.ts'
 import {
@@ -72,33 +70,14 @@ test('a scored appraisal links the appraiser to the next official who awaits a s
   t.is(await following(second.address), null, 'nobody is left')
 })
 
-test('a round with released results links to the salary round, and its salary annex can still be downloaded at its URL', async (t) => {
+test('a round with released results links to the salary round', async (t) => {
   const office = await setUpAppraisalOffice(t)
-  const {deps, hr, head, official} = office
+  const {hr, official} = office
   const round = await openTestAppraisalRound(t, office)
   await scoreAndReviewAppraisal(t, office, official.id, '4')
-  const path = `${round}/salary-annex.xlsx`
-  t.is((await hr.get(path)).status, 409, 'nobody is told yet')
   await postAcceptedForm(t, hr, `${round}/results`)
-  t.is((await head.client.get(path)).status, 403)
   const offered = (await hr.getJson(round)).json().follow.map(({href}: {href: string}) => href)
   t.true(offered.includes(roundsPath))
-  t.false(offered.includes(path))
-  await deps.db.updateTable('official').set({salary: 2_547_000}).where('id', '=', official.id).execute()
-  const answer = await fetch(hr.url + path, {headers: {cookie: hr.cookie ?? ''}})
-  const {rows} = await parseSheet(new Uint8Array(await answer.arrayBuffer()))
-  const [headings = [], person = []] = rows.map(({cells}) => cells.map((cell) => formatCellAsText(cell)))
-  t.deepEqual([person[0], ...person.slice(3, 6), rows.length], ['นายวีระ ขยันยิ่ง', '80', 'ดีมาก', '25470', 2])
-  const filled = await writeWorkbook({sheet: 'บัญชี', headings, rows: [[...person.slice(0, 6), 26_100]]})
-  const order = await postAcceptedForm(t, hr, '/personnel/orders', {
-    kind: 'salary',
-    subject: 'เลื่อนเงินเดือน',
-    effectiveOn: '1/4/2570',
-  })
-  const annex = await hr.upload(`${order}/annexes`, {}, {field: 'file', name: 'บัญชี.xlsx', bytes: filled})
-  await postAcceptedForm(t, hr, `${annex.location}/application`)
-  const lines = await deps.db.selectFrom('personnelOrderLine').select(['officialId', 'toSalary']).execute()
-  t.deepEqual(lines, [{officialId: official.id, toSalary: 2_610_000}])
 })
 
 test('creating the appraisal forms is the primary button of an announced round, and a secondary button afterwards', async (t) => {

@@ -300,7 +300,7 @@ const rows: Row[] = [
       const path = await agreement({kind: 'agency.person', fiscalYear: '2569', unitId: home, official: hr.name})
       await confirmAsSecondPerson(auditor.client, await sendForm(`${path}/from-paper`, {doneOn: '15/10/2568'}))
       for (const item of (await page(`${path}/reports/6`)).items)
-        await post(item.record.href, {note: 'ไม่มีข้อมูล', version: '0'})
+        await post(`${item.href}/results/6`, {note: 'ไม่มีข้อมูล', version: '0'})
       return sendForm(`${path}/reports/6/from-paper`, {doneOn: '10/4/2569', achievements: 'ตามหนังสือ', signer: hr.name})
     },
   },

@@ -296,14 +296,11 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /personnel/salary-rounds/:id/letters/parts`),
   'The running of the program, which counts no people or offices.': anyOf(`
     /(accounts?|api|help|settings|health|jobs|files|seals|sign-on|search|tables|line|start|documents|traffic)(/.*)?`),
-  'It leads to an address that is read here.': anyOf('/personnel/lists /personnel/officials/own'),
+  'It leads to an address that is read here.': anyOf('/personnel/officials/own'),
   'The export of a list of today’s people.': anyOf('/personnel/(positions|establishment)/export.xlsx'),
   'It looks ahead from today.': anyOf(`
     /personnel/officials/(retirements|contracts|probations)(/export.xlsx|/print|/notice)?
     /compliance/forecast /duties/calendar /audit/schedule/proposal /new-year`),
-  'It is filled in and imported into a new order, so it gives today’s names and salaries.': anyOf(
-    '/appraisal/rounds/:id/salary-annex.xlsx',
-  ),
   'The unsigned draft says whom to ask about open breaches. Its figures are read in the workbook.': anyOf(
     '/compliance/years/:year/statement/print',
   ),

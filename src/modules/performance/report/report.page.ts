@@ -12,7 +12,7 @@ import {agreementImportsPath} from '../import/agreement-import.ts'
 import {resultAssessmentPath} from '../indicator/assessment.ts'
 import {getTargetsForPeriod, isScoredAgainstAnnualTargets} from '../indicator/measurement.ts'
 import {buildResultAssessmentView, describeResultCalculation, formatResultWithUnit} from '../indicator/result.page.ts'
-import {indicatorPath, indicatorResultPath} from '../indicator/result.ts'
+import {indicatorPath} from '../indicator/result.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {resultGridPath} from './grid.ts'
 import {buildOutdatedReportNotice, detectOutdatedReport, type OutdatedReport} from './outdated.ts'
@@ -121,10 +121,6 @@ export function reportPage(data: ReportPageData, reader: PageViewerContext) {
         t,
       ),
       hasYearTargets: isScoredAgainstAnnualTargets(indicator, report.period),
-      // This link is for API clients. Users enter results in the grid.
-      record: writes
-        ? {href: indicatorResultPath(indicator.id, report.period), label: getResultLinkLabel(result, t)}
-        : null,
       value: result ? formatResultWithUnit(indicator, result, t) : null,
       basis: describeResultCalculation({indicator, result, ...rest}, t),
       outdated: changeText(outdated?.changes.get(indicator.id)),
@@ -145,9 +141,6 @@ export function reportPage(data: ReportPageData, reader: PageViewerContext) {
     verifiedBy: formatReportVerification(report, t),
   }
 }
-
-const getResultLinkLabel = (result: IndicatorProgress['result'], t: PageViewerContext['t']) =>
-  t(result ? 'agreement.result.correct' : 'agreement.result.title')
 
 function button(
   name: string,

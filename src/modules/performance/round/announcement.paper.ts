@@ -61,7 +61,6 @@ export const roundAnnouncementTemplate: DocumentTemplate = {
       crumbs: [],
       head,
       subject,
-      numberLine: null,
       document: toDocumentView(drawn.document),
       announcedOn: round.announcedOn,
       signer,

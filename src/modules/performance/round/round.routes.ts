@@ -224,7 +224,7 @@ async function loadRoundIncludingDestroyed(ctx: Ctx, deps: Deps): Promise<Apprai
  * Loads the appraisal round identified in the URL.
  * @throws Refusal not-found if it does not exist, is destroyed, or the user may not see it.
  */
-export async function loadRequestedAppraisalRound(ctx: Ctx, deps: Deps): Promise<AppraisalRoundRow> {
+async function loadRequestedAppraisalRound(ctx: Ctx, deps: Deps): Promise<AppraisalRoundRow> {
   const round = await loadRoundIncludingDestroyed(ctx, deps)
   if (round.destroyedOn) throw notFound()
   return round

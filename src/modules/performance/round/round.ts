@@ -14,7 +14,6 @@ export const releaseDatePath = (id: string): string => `${roundPath(id)}/release
 export const appraisalsCrumb = (t: Translate) => ({label: t('appraisalRound.many'), href: appraisalsPath})
 
 /** Returns the URL path of the results workbook that serves as the annex of a salary increase order. */
-export const salaryAnnexPath = (id: string): string => `${roundPath(id)}/salary-annex.xlsx`
 
 export const roundSubject = 'AppraisalRound'
 export const appraisalRoundApprovalKindName = 'appraisal-announcement'

@@ -120,22 +120,21 @@ test('released results appear in personnel files, and the names with top ratings
 
   t.deepEqual((await otherHead.client.getJson(honours)).json().items, [])
   t.is((await head.client.post(`${round}/honours`, {publishedOn: '5/4/2570', number: '1/2570'})).status, 403)
-  const wrong = await hr.post(`${round}/honours`, {publishedOn: '6/4/2570', number: '', percent0: '3.5', version: '0'})
+  const wrong = await hr.post(`${round}/honours`, {publishedOn: '6/4/2570', number: '', version: '0'})
   t.is(wrong.status, 422)
   t.is((wrong.text.match(/class="field-error/g) ?? []).length, 1)
-  const published = {publishedOn: '5/4/2570', number: '21/2570', percent0: '3.5', percent1: '3', version: '0'}
+  const published = {publishedOn: '5/4/2570', number: '21/2570', version: '0'}
   await postAcceptedForm(t, hr, `${round}/honours`, published)
   const seen = (await otherHead.client.getJson(`${honours}&grade=ดีมาก`)).json()
   t.deepEqual(
     seen.items.map(({name}: {name: string}) => name.replace(/^(นาย|นางสาว|นาง)/, '')),
     ['วีระ ขยันยิ่ง'],
   )
-  t.is(seen.percents[0].value, 'ร้อยละ 3.5')
   t.regex((await otherHead.client.get(`${round}/honours/print`)).text, /วีระ ขยันยิ่ง.*ยังไม่ได้รับแจ้งผลการประเมิน \d+ คน/s)
   t.notRegex((await otherHead.client.get(`${round}/honours/print`)).text, /มานะ อดทน/)
 })
 
-test('the list of top-rated officials is published without pay rise percentages, but percentages sent through the API are shown and can be removed', async (t) => {
+test('the list of top-rated officials is published without pay rise percentages, but percentages that an earlier release stored are shown and can be removed', async (t) => {
   const office = await setUpAppraisalOffice(t)
   const {hr, official} = office
   const round = await openTestAppraisalRound(t, office)
@@ -144,13 +143,20 @@ test('the list of top-rated officials is published without pay rise percentages,
   const form = `${round}/honours`
   const percents = async () => (await hr.getJson(`/appraisal/honours?round=${idOf(round)}`)).json().percents
   t.notRegex((await hr.get(form)).text, /name="percent/)
-  t.regex((await hr.getJson(form)).text, /percent0/)
   const published = {publishedOn: '5/4/2570', number: '21/2570'}
   await postAcceptedForm(t, hr, form, {...published, version: '0'})
-  await hr.postJson(form, {...published, percent0: '3.5', percent1: '3', version: '1'})
+  t.deepEqual(await percents(), [])
+  const stored = [
+    {grade: 'ดีเด่น', percent: 350},
+    {grade: 'ดีมาก', percent: 300},
+  ]
+  await office.deps.db
+    .updateTable('appraisalHonours')
+    .set({percents: JSON.stringify(stored)})
+    .execute()
   t.like(await percents(), [{value: 'ร้อยละ 3.5'}, {value: 'ร้อยละ 3'}])
   t.regex((await hr.get(form)).text, /name="percent0"[^>]*value="3.5"/)
-  await postAcceptedForm(t, hr, form, {...published, percent0: '', percent1: '', version: '2'})
+  await postAcceptedForm(t, hr, form, {...published, percent0: '', percent1: '', version: '1'})
   t.deepEqual(await percents(), [])
 })
 

@@ -67,8 +67,7 @@ test('imported appraisal scores are recorded as announced to the officials on th
   t.regex((await hr.get(`/appraisal/scores${query}`)).text, /91\.50/)
   t.notRegex((await hr.get(`/appraisal/waiting${query}`)).text, /วีระ/)
   const pages = ['progress', 'calibration', 'honours', 'scores/export.xlsx'].map((each) => `/appraisal/${each}${query}`)
-  for (const page of [...pages, `${path}/salary-annex.xlsx`, `${address}/print`, address])
-    t.is((await hr.get(page)).status, 200, page)
+  for (const page of [...pages, `${address}/print`, address]) t.is((await hr.get(page)).status, 200, page)
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 

@@ -18,7 +18,7 @@ test('an agency’s report recorded from paper counts as submitted on the date o
     (await sendWithScan(client, `${report}/from-paper`, {...letter, ...fields})).status
   t.is(await record(), 422, 'its results are missing')
   for (const item of (await readAgreementPage(hr, report)).items)
-    await postExpectingRedirect(t, hr.client, item.record.href, {note: 'ยังไม่มีข้อมูล', version: '0'})
+    await postExpectingRedirect(t, hr.client, `${item.href}/results/6`, {note: 'ยังไม่มีข้อมูล', version: '0'})
   t.deepEqual([await record({doneOn: '10/3/2570'}), await record({}, head), await record()], [422, 403, 303])
   const row = () => deps.db.selectFrom('agreementReport').selectAll().where('period', '=', 6).executeTakeFirstOrThrow()
   t.is((await row()).sentOn, '2027-04-10')

@@ -38,7 +38,6 @@ export function buildCalibrationRouteAccess(officials: readonly TestAccountName[
     'GET /appraisal/honours': [...officials, 'governor', 'deputy-governor'],
     'GET /appraisal/rounds/:id/honours': keeps,
     'POST /appraisal/rounds/:id/honours': keeps,
-    'GET /appraisal/rounds/:id/salary-annex.xlsx': keeps,
     'GET /appraisal/rounds/:id/honours/print': [...officials, 'governor', 'deputy-governor'],
   }
 }

@@ -81,8 +81,6 @@ export const honoursAnnouncementTemplate: DocumentTemplate = {
       ...sheet,
       untold,
       head: `ประกาศ${round.unitName}`,
-      // The announcement is printed without a number, but API clients still receive the register number in this field.
-      numberLine: honours ? `ที่ ${honours.number.replace(/^ที่\s*/, '')}` : null,
       subject: `รายชื่อ${getRoundScheme(round).people.th}ผู้มีผลการประเมินระดับดีเด่นและดีมาก ${formatAppraisalPeriod(round)}`,
       document: toDocumentView(document),
       announcedOn: honours?.publishedOn ?? null,

@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, wantsJson, withQuery} from '#web'
+import {type Ctx, formGroup, type Routes, withQuery} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {formatWeight} from '../../decimal.ts'
 import {listAnnouncementNumberConfirmations} from '../../round/announcement-number.ts'
@@ -55,14 +55,13 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     },
     fields: {...honoursFields, ...signedOriginalFields},
     part: signedDocumentPart(deps, honoursAnnouncementTemplate, {day: 'publishedOn', subjectId: ({round}) => round.id}),
-    adapt: ({round}) => ({percents: buildIncreasePercentRows(parseRatingBands(round))}),
-    // Hide the fields for each rating's salary increase percentage, because these percentages are normally published
-    // with the salary round. Keep the fields for API clients, and when the announcement already has percentages that
-    // may need correcting.
-    widgets: ({round, honours}, _, ctx) =>
-      wantsJson(ctx) || (honours && parseAnnouncedRaisePercents(honours).length > 0)
-        ? {}
-        : Object.fromEntries(parseRatingBands(round).map((_, at) => [`percent${at}`, null])),
+    // Each rating's salary increase percentage is published with the salary round. An announcement of an earlier release
+    // may hold percentages, and only then are they offered, so that they can be corrected.
+    adapt: ({round, honours}) => ({
+      percents: buildIncreasePercentRows(
+        honours && parseAnnouncedRaisePercents(honours).length > 0 ? parseRatingBands(round) : [],
+      ),
+    }),
     values({round, honours}) {
       const known = new Map(
         honours && parseAnnouncedRaisePercents(honours).map(({grade, percent}) => [grade, formatWeight(percent)]),
