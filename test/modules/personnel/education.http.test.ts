@@ -18,8 +18,7 @@ async function graduate(t: ExecutionContext) {
   const caller = await consoleCaller(desk.deps)
   const exported = async () => (await exportOfficials(desk.deps, caller, {asOf: testDay})).bytes
   async function assertEducation(expected: string) {
-    const {person, values} = await desk.page(path)
-    t.deepEqual([person[0].value, values.education], [expected, expected])
+    t.is((await desk.page(path)).personal[0].value, expected)
     t.true(JSON.stringify(await parseSheet(await exported())).includes(`"${expected}"`))
     t.is((await readCorrectionFormValues(desk.hr, desk.official.id)).education, expected)
   }

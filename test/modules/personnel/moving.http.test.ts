@@ -23,7 +23,7 @@ async function desk(t: ExecutionContext) {
     ...office,
     path,
     post: {toUnitId: treasury, toPositionNumber: '55'},
-    status: async (query = '', at = path) => (await page(at + query)).values.status,
+    status: async (query = '', at = path) => (await page(at + query)).state?.label ?? null,
     hasBreak: async () => JSON.stringify((await page(path)).days).includes('ไม่นับช่วง'),
     exitForm: async () => /href="([^"]+reclassification)"/.exec((await hr.get(path)).text)?.[1] ?? '',
     async cancel(at: string) {
@@ -62,8 +62,9 @@ test('an official who moves out is shown as serving elsewhere in the file, lists
 })
 
 test('a move-out order requires the new office, and can be followed only by a salary increase or a move-in', async (t) => {
-  const {draft, enforce, inForce, post} = await desk(t)
-  t.is(await enforce(await draft({...out, number: '1'})), 422)
+  const {hr, official, record, draft, enforce, inForce, post} = await desk(t)
+  const incomplete = (await record({...out, number: '1'})).location?.split('?')[0]
+  t.regex((await hr.post(`${incomplete}/lines`, {officialId: official.id})).text, /href="#f-otherOffice"/)
   await inForce(out, {otherOffice})
   t.is(await enforce(await draft({kind: 'relocate', number: '2'}, post)), 422)
   await inForce({number: '3', effectiveOn: out.effectiveOn}, {toSalary: '26,000'})
@@ -124,7 +125,7 @@ test('a transfer that was wrongly recorded as a resignation and a reinstatement 
   const {inForce, draft, enforce, post, hasBreak, exitForm, send, page, path, as, official} = await desk(t)
   await inForce({...out, kind: 'resign'})
   t.is(await enforce(await draft({...back, number: '1'}, post)), 422)
-  await inForce({...back, kind: 'instate'}, post)
+  await inForce({...back, kind: 'instate'}, {...post, toSalary: '25,470'})
   t.true(await hasBreak())
   const typed = {status: elsewhere, reason: 'ที่จริงเป็นการย้าย'}
   const self = await as({roles: ['hr-head'], officialId: official.id})

@@ -38,7 +38,11 @@ test('correcting an existing order to mark it as secret encrypts its scans', asy
   const paper = {issuer: 'กระทรวงมหาดไทย', number: '12/2570', orderedOn: '5/1/2570', signedByName: 'นายปลัด กระทรวง'}
   const heading = {...draft, ...paper, signedByPost: 'ปลัดกระทรวงมหาดไทย'}
   const order = await postAcceptedForm(t, hr, '/personnel/orders/recorded', heading)
-  await postAcceptedForm(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
+  await postAcceptedForm(t, hr, `${order}/lines`, {
+    officialId: official.id,
+    toSalary: '41,230',
+    unusualConfirmed: 'yes',
+  })
   await hr.upload(`${order}/scans`, {}, buildNamedPdfUpload('สำเนา.pdf', 'file'))
   const seen = async () => {
     const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
@@ -59,7 +63,11 @@ test('the scan of a secret order’s approval request that was signed on paper i
   const governor = await holder('governor')
   const front = hr.as((await holder('front-office')).cookie)
   const order = await postAcceptedForm(t, hr, '/personnel/orders', {...draft, secret: 'yes'})
-  await postAcceptedForm(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
+  await postAcceptedForm(t, hr, `${order}/lines`, {
+    officialId: official.id,
+    toSalary: '41,230',
+    unusualConfirmed: 'yes',
+  })
   const paper = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor'})
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '15/1/2570', version: '1'}
   t.is((await front.upload(`${paper}/paper`, signed, buildNamedPdfUpload('ใบสั่งการ.pdf', 'scan'))).status, 303)
@@ -96,7 +104,11 @@ test('the scan of an approval request that was returned on paper is encrypted wh
   const governor = await holder('governor')
   const front = hr.as((await holder('front-office')).cookie)
   const order = await postAcceptedForm(t, hr, '/personnel/orders', draft)
-  await postAcceptedForm(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
+  await postAcceptedForm(t, hr, `${order}/lines`, {
+    officialId: official.id,
+    toSalary: '41,230',
+    unusualConfirmed: 'yes',
+  })
   const paper = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor'})
   const returned = {
     signer: governor.accountId,

@@ -31,11 +31,11 @@ async function approve(governor: Client, paper: string) {
   return governor.post(action, {...prefilledValues(form), outcome: 'approve'})
 }
 
-test('for an API client, a salary is unusual if it exceeds the ceiling, or is at least doubled or halved', (t) => {
+test('a salary is unusual if it exceeds the ceiling, is at least doubled or halved, or changes by more than a tenth', (t) => {
   const paid = (baht: number, positionLevel: 'ชำนาญการ' | null = null) =>
     ({positionTitle: null, positionType: 'วิชาการ', positionLevel, salary: baht * 100}) as const
   const keys = (before: ReturnType<typeof paid> | null, after: ReturnType<typeof paid>) =>
-    findUnusualOfficialValues(before, after, '2027-01-10', false)
+    findUnusualOfficialValues(before, after, '2027-01-10')
       .map(({message}) => message.key.split('.').at(-1))
       .join()
   t.is(keys(null, paid(58_390, 'ชำนาญการ')), '')
@@ -43,8 +43,8 @@ test('for an API client, a salary is unusual if it exceeds the ceiling, or is at
   t.is(keys(paid(60_000, 'ชำนาญการ'), paid(60_000, 'ชำนาญการ')), '', 'what stays is not asked again')
   t.is(keys(paid(60_000), paid(60_000, 'ชำนาญการ')), 'aboveCeiling')
   t.deepEqual(
-    [10_000, 10_001, 39_999, 40_000].map((baht) => keys(paid(20_000), paid(baht))),
-    ['farFromBefore', '', '', 'farFromBefore'],
+    [10_000, 10_001, 22_000, 39_999, 40_000].map((baht) => keys(paid(20_000), paid(baht))),
+    ['farFromBefore', 'largeStep', '', 'largeStep', 'farFromBefore'],
   )
 })
 

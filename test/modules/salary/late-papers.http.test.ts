@@ -76,7 +76,7 @@ test('a manually drafted order whose source salary changed after signing needs c
   const head = {kind: 'salary', subject: 'ปรับเงินเดือน', effectiveOn: '1/6/2570'}
   const order = (await postAcceptedForm(t, hr, '/personnel/orders', head)).replace(/\?.*/, '')
   for (const {id} of [people.เอก, people.โท])
-    await postAcceptedForm(t, hr, `${order}/lines`, {officialId: id, toSalary: '30000'})
+    await postAcceptedForm(t, hr, `${order}/lines`, {officialId: id, toSalary: '30000', unusualConfirmed: 'yes'})
   const request = await save(`${order}/proposal`)
   await postAcceptedForm(t, governor, `${request}/signature`, approve)
   await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})

@@ -13,7 +13,6 @@ import {
   appendUnusualValuesConfirmation,
   areUnusualValuesConfirmed,
   findUnusualOfficialValues,
-  isBrowserSubmission,
 } from '../official/unusual.ts'
 import {newOrderForOfficialPath} from '../order/order.ts'
 import {findFilesByNameAndBirthDate, type NameAndBirthDate} from './duplicate.store.ts'
@@ -49,17 +48,11 @@ export async function listOfficialFormConfirmations(
   problems: Problem[],
 ) {
   if (areUnusualValuesConfirmed(body)) return []
-  // Warn about an existing official with the same name only if the form came from a browser. API clients do not expect
-  // that confirmation question and cannot answer it.
-  const isAsked = isBrowserSubmission(body) && !problems.some(({field}) => field === 'nationalId')
-  const found = isAsked ? await namesakes(tx.db, values) : []
+  const found = problems.some(({field}) => field === 'nationalId') ? [] : await namesakes(tx.db, values)
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
   const namesake = isNew ? [{field: 'surname', message: buildPossibleDuplicateWarning(tx.ability, found)}] : []
   const before = row && (values.salary === row.salary ? row : await withSalaryBeforeChange(tx.db, row, body))
-  return appendUnusualValuesConfirmation([
-    ...findUnusualOfficialValues(before, values, tx.today, isBrowserSubmission(body)),
-    ...namesake,
-  ])
+  return appendUnusualValuesConfirmation([...findUnusualOfficialValues(before, values, tx.today), ...namesake])
 }
 
 /**

@@ -22,14 +22,20 @@ type Values = {
 type Unusual = {field: 'salary' | 'positionTitle' | 'surname'; message: Message}
 
 /**
- * Lists the probably mistyped values among an official's changed fields. For an API client (`byPerson` is false), which
- * cannot recheck the source document, a salary is flagged only if grossly wrong.
+ * Lists the probably mistyped values among an official's changed fields.
+ * @param knowsBefore false for a workbook row that is not matched to an official yet. Its salary is then compared only
+ * with the ceiling, because it may not be a first salary.
  */
-export function findUnusualOfficialValues(before: Values | null, after: Values, day: Day, byPerson = true): Unusual[] {
+export function findUnusualOfficialValues(
+  before: Values | null,
+  after: Values,
+  day: Day,
+  knowsBefore = true,
+): Unusual[] {
   const changes = (...fields: (keyof Values)[]) => fields.some((field) => before?.[field] !== after[field])
   const gross =
     changes('salary', 'positionType', 'positionLevel') && (aboveCeiling(after, day) ?? checkSalaryJump(before, after))
-  const pay = gross || (byPerson && changes('salary') && checkSalaryPlausibility(after.salary, before?.salary))
+  const pay = gross || (knowsBefore && changes('salary') && checkSalaryPlausibility(after.salary, before?.salary))
   const title = changes('positionTitle', 'positionLevel') && checkLevelInTitle(after)
   const name = changes('firstName', 'surname') && formerName(before, after)
   const found: Unusual[] = []
@@ -77,9 +83,6 @@ export const unusualConfirmationField = 'unusualConfirmed'
 
 export const areUnusualValuesConfirmed = (body: Record<string, unknown>): boolean =>
   checkboxFlag().catch(false).parse(body[unusualConfirmationField])
-
-/** Whether a request comes from a browser form rather than an API client. Only browser forms send `submission`. */
-export const isBrowserSubmission = (body: Record<string, unknown>): boolean => body.submission !== undefined
 
 /**
  * Returns the warnings about unusual values plus a request to confirm them, or an empty list if there are no warnings.

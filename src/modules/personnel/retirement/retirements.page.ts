@@ -116,7 +116,6 @@ function buildYearsChart(read: ChartData, t: Translate) {
       count,
       label: t('personnel.retirement.year', {year}),
       href: yearHref(read, year),
-      inRange: isInRange(year),
     })),
     rows: table.rows.map(({thing, counts, total}) => ({name: named(thing), counts, total})),
     total: sumCounts(table.years.map(({count}) => count)),

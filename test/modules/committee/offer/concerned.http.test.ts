@@ -41,7 +41,8 @@ async function offerOrder(t: ExecutionContext) {
   const hr = secretary.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   const head = {kind: 'salary', subject: 'เลื่อนพิเศษ', effectiveOn: '1/4/2570', cites: '', delegationCited: 'yes'}
   const order = await postAcceptedForm(t, hr, '/personnel/orders', head)
-  const add = (id = officialId) => postAcceptedForm(t, hr, `${order}/lines`, {officialId: id, toSalary: '30,000'})
+  const add = (id = officialId) =>
+    postAcceptedForm(t, hr, `${order}/lines`, {officialId: id, toSalary: '30,000', unusualConfirmed: 'yes'})
   async function remove() {
     const lines = deps.db.selectFrom('personnelOrderLine').select('id').where('officialId', '=', officialId)
     await postAcceptedForm(t, hr, `${order}/lines/${(await lines.executeTakeFirstOrThrow()).id}/removal`)

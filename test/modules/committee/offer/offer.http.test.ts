@@ -98,7 +98,7 @@ test('putting a draft order on an agenda recuses the members named in it, and th
   const hr = secretary.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   const head = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/4/2570', cites: '', delegationCited: 'yes'}
   const order = await postAcceptedForm(t, hr, '/personnel/orders', head)
-  await postAcceptedForm(t, hr, `${order}/lines`, {officialId, toSalary: '30,000'})
+  await postAcceptedForm(t, hr, `${order}/lines`, {officialId, toSalary: '30,000', unusualConfirmed: 'yes'})
   const make = panelIn((await hr.getJson(order)).json())?.make ?? ''
   t.is((await hr.get(make)).status, 200)
   const ids = order.split('/').at(-1) ?? ''

@@ -182,7 +182,7 @@ test('an order issued before a merger still shows its salary to HR', async (t) =
   await hr.post(`${order}/issue`, {...signed, version: String(version)})
   t.truthy(await deps.db.selectFrom('issuedPaper').select('id').where('kind', '=', 'order').executeTakeFirst())
   await confirm(hr, merger(official.id, other.id))
-  t.regex((await page(`${order}/print`)).opening, /26,000/)
+  t.regex((await page(`${order}/print`)).document.opening, /26,000/)
 })
 
 test('a merger drops an unscored appraisal in favour of the other file’s, and is rejected if both are scored', async (t) => {

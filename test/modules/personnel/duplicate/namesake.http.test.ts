@@ -19,29 +19,22 @@ import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 const officials = '/personnel/officials'
 const left = {status: 'พ้นจากราชการ', firstName: 'กลับมา'}
 
-const fromPage = (...args: Parameters<typeof newOfficialInput>) => ({...newOfficialInput(...args), submission: newId()})
-
-test('an API client can add an official with an existing name and birth date without confirmation', async (t) => {
-  const {hr, treasury} = await setUpPersonnelOrderOffice(t)
-  t.is((await hr.post(officials, newOfficialInput(2, treasury))).status, 303)
-})
-
 test('an existing name and birth date under another national ID needs one confirmation, which links to the existing file', async (t) => {
   const {hr, treasury, official} = await setUpPersonnelOrderOffice(t)
-  const asked = await hr.post(officials, fromPage(2, treasury, {title: 'ว่าที่ร้อยตรี'}))
+  const asked = await hr.post(officials, newOfficialInput(2, treasury, {title: 'ว่าที่ร้อยตรี'}))
   t.is(asked.status, 422)
   t.regex(asked.text, /ชื่อ นามสกุล และวันเกิดตรงกันอยู่แล้ว/)
   t.true(asked.text.includes(`href="${officials}/${official.id}"`))
   t.false(asked.text.includes('บรรจุกลับ'))
   t.deepEqual(await listHtmlValidationErrors(asked.text), [])
-  t.is((await hr.post(officials, fromPage(2, treasury, {unusualConfirmed: 'yes'}))).status, 303)
+  t.is((await hr.post(officials, newOfficialInput(2, treasury, {unusualConfirmed: 'yes'}))).status, 303)
   t.is(
-    (await postOfficialCorrection(hr, official.id, {phone: '042-111-111', submission: newId()})).status,
+    (await postOfficialCorrection(hr, official.id, {phone: '042-111-111'})).status,
     303,
     'what stays is not asked again',
   )
 
-  const other = await hr.post(officials, fromPage(3, treasury, {birthDate: '6/3/2531'}))
+  const other = await hr.post(officials, newOfficialInput(3, treasury, {birthDate: '6/3/2531'}))
   t.is(other.status, 303)
   t.is(
     (
@@ -59,7 +52,7 @@ test('a clerk is warned of a duplicate in another agency without seeing any deta
   const {id} = await insertOfficialFromForm(deps, 2, named('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร').id, left)
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
   for (const number of [2, 3]) {
-    const {status, text} = await clerk.post(officials, fromPage(number, treasury, {firstName: left.firstName}))
+    const {status, text} = await clerk.post(officials, newOfficialInput(number, treasury, {firstName: left.firstName}))
     t.is(status, 422)
     t.is(text.includes('ในหน่วยงานที่ท่านไม่ได้ดูแล'), number === 3)
     t.false(text.includes(id) || text.includes('บรรจุกลับ'))
@@ -71,7 +64,7 @@ test('adding a former official offers their old file and a reinstatement order (
   const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
   const start = `/personnel/orders/new?kind=instate&official=${id}`
   for (const number of [2, 3]) {
-    const {status, text} = await hr.post(officials, fromPage(number, treasury, {firstName: left.firstName}))
+    const {status, text} = await hr.post(officials, newOfficialInput(number, treasury, {firstName: left.firstName}))
     t.is(status, 422)
     t.true(text.includes(`href="${officials}/${id}"`))
     t.regex(text, /ร่างคำสั่งบรรจุกลับ นายกลับมา/)
@@ -87,8 +80,8 @@ test('adding a former official offers their old file and a reinstatement order (
   t.is(shown.subject, 'บรรจุกลับเข้ารับราชการ นายกลับมา ใจดี')
   const lines = (await hr.post('/personnel/orders', {...shown, official: id, effectiveOn: '10/1/2570'})).location ?? ''
   const order = lines.replace(/\/lines.*/, '')
-  t.is((await hr.post(`${order}/lines`, {officialId: id, toUnitId: treasury})).status, 303)
-  t.regex((await page(`${order}/print`)).opening, /มีคำสั่งให้บรรจุ นายกลับมา \S+ กลับเข้ารับราชการ/)
+  t.is((await hr.post(`${order}/lines`, {officialId: id, toUnitId: treasury, toSalary: '25,470'})).status, 303)
+  t.regex((await page(`${order}/print`)).document.opening, /มีคำสั่งให้บรรจุ นายกลับมา \S+ กลับเข้ารับราชการ/)
   await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury, toSalary: '25470'})
   t.is((await file(id))?.status, 'ปฏิบัติราชการ')
   t.false(await offers(id))
@@ -113,7 +106,7 @@ test('an order for a returning official is labelled as a reinstatement (บร�
 test('an order’s memorandum says reinstatement (บรรจุกลับ) for returning officials, unless it was submitted with older wording', async (t) => {
   const {deps, hr, treasury, official, draft} = await setUpPersonnelOrderOffice(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
-  const order = await draft({kind: 'instate'}, {officialId: id, toUnitId: treasury})
+  const order = await draft({kind: 'instate'}, {officialId: id, toUnitId: treasury, toSalary: '25,470'})
   const memo = (frozen?: Record<string, string>) =>
     orderApprovalKind.draw(deps.db, order.split('/').at(-1) ?? '', frozen)
   const kindsIn = (paper: {document: object} | null) => JSON.stringify(paper?.document).match(/บรรจุ(กลับ|และแต่งตั้ง)/g)
@@ -121,7 +114,7 @@ test('an order’s memorandum says reinstatement (บรรจุกลับ) f
   t.deepEqual(kindsIn(first), ['บรรจุกลับ', 'บรรจุกลับ'])
   t.deepEqual(await memo(first?.names), first)
   t.deepEqual(kindsIn(await memo({warnings: '', undone: ''})), ['บรรจุและแต่งตั้ง', 'บรรจุและแต่งตั้ง'])
-  t.is((await hr.post(`${order}/lines`, {officialId: official.id, toUnitId: treasury})).status, 303)
+  t.is((await hr.post(`${order}/lines`, {officialId: official.id, toUnitId: treasury, toSalary: '25,470'})).status, 303)
   t.deepEqual(kindsIn(await memo()), ['บรรจุและแต่งตั้ง', 'บรรจุกลับ', 'บรรจุและแต่งตั้ง'])
   const dashesIn = (paper: {document: object} | null) => JSON.stringify(paper?.document).match(/"text":"-"/g)
   t.is(dashesIn(await memo())?.length, 1, 'only the recruit has no former post')

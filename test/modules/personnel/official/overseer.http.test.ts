@@ -113,7 +113,7 @@ test('adding or removing a governor who has no account raises an alert, whicheve
     () => postOfficialCorrection(hr, id, promoted),
     () => postOfficialCorrection(hr, id, {...left, statusSince: '1/3/2570'}),
     () => send(`/personnel/officials/${id}/voiding`, {reason: 'ผิดคน'}),
-    () => hr.post('/personnel/officials', newOfficialInput(4, top, {positionTitle: governor})),
+    () => hr.post('/personnel/officials', newOfficialInput(4, top, {firstName: 'วิชัย', positionTitle: governor})),
     () => send(`${location}/change`, {title: governor, manner: 'correction', reason: 'พิมพ์ผิด'}),
   ]
   for (const [at, way] of ways.entries()) {

@@ -21,7 +21,7 @@ async function withDelegate(t: ExecutionContext) {
   const group = await deps.db.selectFrom('unit').select('id').where('parentId', '=', home).executeTakeFirstOrThrow()
   const treasury = office.id('สำนักงานคลังจังหวัดมุกดาหาร')
   let count = 0
-  const line = async (unitId: string, change: Line = {toSalary: '31000'}) => {
+  const line = async (unitId: string, change: Line = {toSalary: '26000'}) => {
     count += 1
     return {officialId: (await insertOfficialFromForm(deps, count, unitId)).id, ...change}
   }

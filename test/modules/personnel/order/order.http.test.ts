@@ -12,7 +12,10 @@ const draft = {kind: 'relocate', subject: 'ย้ายข้าราชกา�
 test('a salary order shows the current salary beside the new salary', async (t) => {
   const {hr, official} = await setUpOrderOffice(t)
   const {location: order = ''} = await hr.post('/personnel/orders', {...draft, kind: 'salary', subject: 'เลื่อนเงินเดือน'})
-  t.is((await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230'})).status, 303)
+  t.is(
+    (await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230', unusualConfirmed: 'yes'})).status,
+    303,
+  )
   const [line] = (await hr.getJson(order ?? '')).json().lines
   t.regex(line.before, /เงินเดือน [\d,]+ บาท$/)
   t.regex(line.after, /เงินเดือน 41,230 บาท/)
@@ -125,7 +128,7 @@ test('an order number entered in Thai digits is found by searching with either T
 test('a returned order shows the reason to readers of its approval request, until it is resubmitted', async (t) => {
   const {hr, governor, official, as} = await setUpOrderOffice(t)
   const order = (await hr.post('/personnel/orders', {...draft, kind: 'salary'})).location ?? ''
-  await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230'})
+  await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230', unusualConfirmed: 'yes'})
   const approval = (await hr.post(`${order}/proposal`, {route: 'governor'})).location ?? ''
   await governor.post(`${approval}/signature`, {outcome: 'return', returnTo: '0', words: 'ทบทวนยอดเงิน', version: '1'})
   t.regex((await hr.get(order)).text, /เหตุผลที่ส่งกลับ.*ทบทวนยอดเงิน/)

@@ -42,7 +42,7 @@ test('a personnel order issued by the province is drafted, approved, numbered an
   await applyOrders(deps, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
   t.like((await governor.getJson(order ?? '')).json(), {title: 'ย้ายข้าราชการ (1/2570)', badge: {tone: 'good'}})
   const file = (await hr.getJson(`/personnel/officials/${official.id}`)).json()
-  t.is(file.values.unitId, unitId)
+  t.true(file.post.some(({href}: {href?: string}) => href === `/personnel/units/${unitId}`))
   const orders = file.panels.find(({model}: {model: {items?: unknown}}) => model.items)
   t.is(orders.model.items[0].label, 'ย้าย 1/2570')
   t.is((await hr.get(`/personnel/officials/${official.id}`)).status, 200)

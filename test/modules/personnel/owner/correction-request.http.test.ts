@@ -89,7 +89,7 @@ test('a correction request can add a missing entry or change personal details in
   const filled = await formAt(hr, personal.ways.correction)
   t.is(filled.phone, '081-000-0000')
   t.is((await hr.post(personal.ways.correction, filled)).location, base)
-  t.is((await hr.getJson(base)).json().values.phone, '081-000-0000')
+  t.is((await hr.getJson(base)).json().contact[0].value, '081-000-0000')
   t.is((await owner.getJson(`${base}/owner`)).json().requests[0].state.label, 'แก้ไขแล้ว')
   t.is((await requestsOf(hr))[0].ways, null)
 })

@@ -40,7 +40,7 @@ export async function setUpPersonnelOrderOffice(t: ExecutionContext) {
   }
   async function draft(more: Fields, line: Fields = {}) {
     const at = (await record(more)).location?.split('?')[0] ?? ''
-    t.is((await hr.post(`${at}/lines`, {officialId: official.id, ...line})).status, 303)
+    t.is((await hr.post(`${at}/lines`, {officialId: official.id, unusualConfirmed: 'yes', ...line})).status, 303)
     return at
   }
   async function enforce(at: string) {

@@ -1,9 +1,10 @@
 import type {RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
-import {blankOrderLine, type NewOrderLine} from '#modules/personnel/order/line/line.ts'
+import {blankOrderLine, type NewOrderLine, type OrderLineInput} from '#modules/personnel/order/line/line.ts'
 
 /** Builds an order entry for an official, with only the changes given in `more`. */
-export const orderLineInput = (officialId: string, more: Partial<NewOrderLine> = {}): NewOrderLine => ({
+export const orderLineInput = (officialId: string, more: Partial<NewOrderLine> = {}): OrderLineInput => ({
   ...blankOrderLine(officialId),
+  confirmed: true,
   ...more,
 })
 

@@ -58,3 +58,7 @@ export const buildPersonnelWorkbook = (
     headings: fields.map(personnelColumnHeading),
     rows: people.map((one) => fields.map((field) => one[field] ?? null)),
   })
+
+/** Reads the salary in baht from the view model of a personnel file, where it is the last fact about the position. */
+export const readShownSalary = ({post}: {post: {value: string | null}[]}): number =>
+  Number.parseFloat(String(post.at(-1)?.value).replaceAll(',', ''))

@@ -58,7 +58,7 @@ export async function setUpSalaryAmendmentOffice(
   async function ordered(officialId: string, kind: string, effectiveOn: string, line: Fields) {
     const head = {...recordedOrderInput, kind, effectiveOn, number: String(number++)}
     const order = (await postAcceptedForm(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
-    await postAcceptedForm(t, hr, `${order}/lines`, {officialId, ...line})
+    await postAcceptedForm(t, hr, `${order}/lines`, {officialId, unusualConfirmed: 'yes', ...line})
     await postAcceptedForm(t, hr, `${order}/enforcement`, {version: '1'})
     await runJobsOrFail(t, deps)
     return order

@@ -34,24 +34,27 @@ const orderRow = (rule: string, heading: Typed, line: Typed, right: Typed): Brea
     const {deps, owner, id} = await setUpOfficeWithPersonnelFile(t)
     const {location} = await owner.post('/personnel/orders', {subject: 'คำสั่ง', effectiveOn: '2027-02-01', ...heading})
     t.is((await owner.post(`${location}/lines`, {officialId: id, ...line})).status, 303)
+    async function stateAdministration() {
+      const entry = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
+      await createFormSubmitterForLink(t, owner, `/personnel/orders/lines/${entry.id}/facts`).send({
+        administration: 'provincial',
+      })
+    }
+    if (line.toPositionLevel) await stateAdministration()
     return {
       deps,
       owner,
       async resolve(form) {
         await form.send(right)
-        if (!right.toPositionLevel) return
         // A changed order entry may refer to another position, so HR must state again whether the position belongs to
         // the provincial administration.
-        const changed = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
-        await createFormSubmitterForLink(t, owner, `/personnel/orders/lines/${changed.id}/facts`).send({
-          administration: 'provincial',
-        })
+        if (right.toPositionLevel) await stateAdministration()
       },
     }
   },
 })
 
-const post = (toPositionLevel: string) => ({toPositionType: 'วิชาการ', toPositionLevel, administration: 'provincial'})
+const post = (toPositionLevel: string) => ({toPositionType: 'วิชาการ', toPositionLevel})
 
 export const rows: RuleTestCases = {
   deadlines: [

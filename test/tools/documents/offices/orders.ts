@@ -42,7 +42,7 @@ export async function openOrderSamplesOffice(t: ExecutionContext): Promise<Sampl
 
   async function propose(heading: SampleFormFields, ...lines: SampleFormFields[]) {
     const order = await postFormOrThrow(hr, '/personnel/orders', {effectiveOn: '15/1/2570', ...heading})
-    for (const fields of lines) await postFormOrThrow(hr, `${order}/lines`, fields)
+    for (const fields of lines) await postFormOrThrow(hr, `${order}/lines`, {...fields, unusualConfirmed: 'yes'})
     return {order, request: await submitPrefilledForm(hr, `${order}/proposal`, {route: 'governor'})}
   }
 

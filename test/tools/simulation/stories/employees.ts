@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict'
 import {idFromPath} from '../../../support/modules/audit/audit-plans.ts'
 import {newOfficialInput} from '../../../support/modules/personnel/official-form.ts'
+import {readShownSalary} from '../../../support/modules/personnel/personnel-file.ts'
 import {salaryRoundsTestPath} from '../../../support/modules/salary/salary.ts'
 import type {StoryRandom} from '../dice.ts'
 import {readYearlyLeave} from '../leave-table.ts'
@@ -49,7 +50,7 @@ async function setUp(office: SimulatedOffice) {
           'hr',
           `/personnel/officials/contracts?tab=${tab}`,
         ))
-          lines.push(`${name} until ${to}: ${(await office.read('hr', href)).values.salary / 100}`)
+          lines.push(`${name} until ${to}: ${readShownSalary(await office.read('hr', href))}`)
       return lines.sort()
     },
     expected: () =>

@@ -1,6 +1,8 @@
 // Simulates salary increase rounds, and the late documents that require their orders to be amended.
+
 import assert from 'node:assert/strict'
 import {idFromPath} from '../../../support/modules/audit/audit-plans.ts'
+import {readShownSalary} from '../../../support/modules/personnel/personnel-file.ts'
 import {salaryAmendmentsUrl} from '../../../support/modules/salary/late-papers.ts'
 import {salaryRoundsTestPath} from '../../../support/modules/salary/salary.ts'
 import type {StoryRandom} from '../dice.ts'
@@ -70,7 +72,7 @@ async function* increase(
     person.pay.push({from, rate: rates.find(({minScore}) => score >= minScore)?.rate ?? 0})
   for (const person of scores.keys())
     office.figures.set(`salary of ${person.name}`, {
-      read: async () => (await office.read('hr', `/personnel/officials/${person.officialId}`)).values.salary / 100,
+      read: async () => readShownSalary(await office.read('hr', `/personnel/officials/${person.officialId}`)),
       expected: () => salaryOn(person, office.today),
     })
   office.expectText(`date of the salary order of ${from}`, 'hr', `${orders[0].href}/print`, [

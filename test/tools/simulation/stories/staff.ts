@@ -126,7 +126,7 @@ export async function recordOrder(
     },
     ...{number: office.nextNumber(), numberYear: formatDateForInput(orderedOn).slice(-4)},
   })
-  await office.post('officer', `${order}/lines`, {officialId: person.officialId, ...line})
+  await office.post('officer', `${order}/lines`, {officialId: person.officialId, unusualConfirmed: 'yes', ...line})
   await office.post('officer', `${order}/enforcement`, {version: '1'})
   await office.program.jobs()
   if ('post' in person) office.model.orders.push({person, kind, orderedOn, effectiveOn: from, href: order})

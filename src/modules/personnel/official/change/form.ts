@@ -44,12 +44,7 @@ export type OfficialFormBody = Record<string, string | string[]>
 /** The result of parsing the form. `values` is complete only if `problems` is empty. */
 type FormReading = {values: ParsedOfficialForm; problems: Problem[]}
 
-const yesOrNo = ['yes', 'no'] as const
-/** An optional yes or no value. Also accepts true and false, which API clients send. */
-const yesNoSchema = z.preprocess(
-  (input) => (input === 'true' ? 'yes' : input === 'false' ? 'no' : input),
-  optionalChoice(yesOrNo),
-)
+const yesNoSchema = optionalChoice(['yes', 'no'])
 
 const circumstances = z.object({
   retiresOn: optionalThaiDate(),
@@ -85,9 +80,7 @@ export function readOfficialForm(body: OfficialFormBody, today: Day, isNew: bool
   return {values: {...values, ...rest.values} as ParsedOfficialForm, problems: [...cells.problems, ...rest.problems]}
 }
 
-/** Parses the `sex` field. If an API client omits the field, the stored value stays unchanged. */
 function readSex({sex}: OfficialFormBody, problems: Problem[]): Pick<ParsedOfficialForm, 'sex'> {
-  if (sex === undefined) return {}
   const read = z.object({sex: optionalChoice(sexes)}).safeParse({sex})
   if (!read.success) problems.push(...zodErrorToFieldErrors(read.error))
   return read.data ?? {}

@@ -16,17 +16,10 @@ import {
 } from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
 import {unitLabelOnDate} from '../../unit/unit-directory.ts'
-import {
-  buildOfficialRecordAsOf,
-  fieldsKnownForPastDates,
-  filterOfficialHistoryAsOf,
-  type OfficialRecordAsOf,
-} from '../moment/moment.file.ts'
+import {buildOfficialRecordAsOf, filterOfficialHistoryAsOf, type OfficialRecordAsOf} from '../moment/moment.file.ts'
 import {asOfDatesToQueryParams, buildAsOfControls, type PointInTimeQueryParams} from '../moment/moment.page.ts'
 import {formatPositionLevel, formatPositionName, officialPath, officialsPath} from '../official.ts'
-import {loggedOfficialFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
-import {readOfficialField} from '../official-row.ts'
 import {atWorkStatus, isDepartedStatus, resolveOfficialStatus} from '../official-status.ts'
 import {resolveOfficialSex} from '../sex.ts'
 import {withStudyLeaveStatus} from '../study-leave.store.ts'
@@ -186,11 +179,8 @@ function buildCurrentParts(
   }
   const path = officialPath(row.id)
   return {
-    values: valuesOfToday(file, may),
     notices: noticesOf(file, may, today, t),
-    // `person` is for API clients only. The HTML page shows the same values in `personal` and `contact`.
-    person: personFacts(file, may, t, ['education', 'phone', 'email']),
-    personal: personFacts(file, may, t, ['education']),
+    personal: personFacts(file, may, t),
     contact: textFacts(file, may, t, ['phone', 'email']),
     leave: can(ability, 'read', 'OfficialLeave', row) ? officialLeavePath(row.id) : null,
     followUp: describeProbationAndConduct(row, may, {lang, t}, allowed.correct),
@@ -213,9 +203,7 @@ function buildPastParts(then: OfficialRecordAsOf, statuses: readonly StatusRow[]
   const t = translator(lang)
   const notice = then.known === 'yes' ? [] : [t(`entry.moment.${then.known}`)]
   return {
-    values: readablePastValues(then, may),
     notices: notice.map((text) => callout('info', null, text)),
-    person: [],
     personal: [],
     contact: [],
     leave: null,
@@ -234,23 +222,6 @@ function buildPastParts(then: OfficialRecordAsOf, statuses: readonly StatusRow[]
     can: {correct: false, reveal: false},
   }
 }
-
-/**
- * Returns the official's fields that the user may see, for API clients. Dates are in ISO format and pay is in satang.
- */
-function valuesOfToday({row, maskedId}: OfficialFile, may: CanReadField): Record<string, unknown> {
-  const readable = loggedOfficialFields.filter(may).map((field) => [field, readOfficialField(row, field)])
-  return {...Object.fromEntries(readable), ...(may('nationalId') ? {nationalId: maskedId} : {}), version: row.version}
-}
-
-function readablePastValues(then: OfficialRecordAsOf, may: CanReadField): Record<string, unknown> {
-  const values: Record<string, unknown> = {}
-  for (const field of pastFields)
-    if (may(field)) values[field] = then[field] === '' ? null : readOfficialField(then, field)
-  return values
-}
-
-const pastFields = loggedOfficialFields.filter((field) => fieldsKnownForPastDates.has(field))
 
 function statusBadge(status: string) {
   if (status === atWorkStatus) return {label: status, tone: 'good'}
@@ -281,11 +252,11 @@ type TextField = 'education' | 'phone' | 'email'
 const textFacts = ({row}: OfficialFile, may: CanReadField, t: Translate, fields: TextField[]): Fact[] =>
   fields.filter(may).map((field) => fact(t(`official.field.${field}`), row[field]))
 
-function personFacts(file: OfficialFile, may: CanReadField, t: Translate, fields: TextField[]): Fact[] {
+function personFacts(file: OfficialFile, may: CanReadField, t: Translate): Fact[] {
   const {row} = file
   const sex = resolveOfficialSex(row)
   return [
-    ...textFacts(file, may, t, fields),
+    ...textFacts(file, may, t, ['education']),
     ...(may('sex')
       ? [fact(t('official.field.sex'), sex, {note: sex === row.sex ? null : t('official.sex.byTitle')})]
       : []),

@@ -25,22 +25,6 @@ const noPost: PostingColumns = {
   unitId: '',
 }
 
-/**
- * The fields that can be shown when a personnel file is viewed as of a past date. Each either has a dated history, like
- * the salary, or never changes, like the birth date.
- */
-export const fieldsKnownForPastDates = new Set<string>([
-  'title',
-  'firstName',
-  'surname',
-  'birthDate',
-  'enteredOn',
-  'personnelType',
-  ...Object.keys(noPost),
-  'salary',
-  'status',
-])
-
 /** Filters an official's history to the rows that were on record on `knownOn` and had taken effect by `asOf`. */
 const rowsAsOf = <Row extends OfficialHistoryRow>(rows: readonly Row[], {asOf, knownOn}: AsOfAndKnownDates): Row[] =>
   rows

@@ -33,7 +33,7 @@ export const orderLineFields = {
   toPayer: belonging('toPayer'),
   toSalary: field.money({}, optional('toSalary')),
   untilOn: field.date({...optional('untilOn'), help: 'order.line.untilHelp'}),
-  ...appointmentFactFields,
+  consent: appointmentFactFields.consent,
   ...resignationFactFields,
 }
 
@@ -66,10 +66,7 @@ export function validateNeededLineFields(action: OrderAction | null | undefined,
   ]
 }
 
-/**
- * Hides the entry fields that do not apply to the order's action. API clients may still send them, and the order's
- * validation checks them.
- */
+/** Hides the entry fields that do not apply to the order's action. */
 export function orderLineWidgets(action: OrderAction | null, units: readonly Option[]) {
   const kinds = action === null ? [] : historiesChangedByOrderAction[action]
   const only = (isShown: boolean, ...names: (keyof typeof orderLineFields)[]) =>
@@ -79,8 +76,6 @@ export function orderLineWidgets(action: OrderAction | null, units: readonly Opt
     toUnitId: {options: units},
     ...only(isCrossProvinceMove(action), 'otherOffice'),
     ...(needed && {[needed]: {optional: false}}),
-    administration: null,
-    lowerLevel: null,
     ...only(
       kinds.includes('posting'),
       'toUnitId',

@@ -9,7 +9,6 @@ import {omitFormFields} from '../../fields.ts'
 import {
   areUnusualValuesConfirmed,
   hideUnusedConfirmationCheckbox,
-  isBrowserSubmission,
   unusualValueConfirmationFields,
 } from '../../official/unusual.ts'
 import {parseGrantedAuthority, toMandateKind} from '../acting/acting.ts'
@@ -125,9 +124,9 @@ export function registerOrderLineForms(
         const search = {action: `${base(id)}/lines/new`, q, label, placeholder: label, keep: []}
         return {...page, form: hideUnusedConfirmationCheckbox(page.form, shown.state), search: isNew ? search : null}
       },
-      check(input, {kind, does}, {state}) {
-        // An API client may complete its entry later, and an entry added to a correction may give only what changes.
-        const mustBeComplete = !isCorrection && isBrowserSubmission(state.body) && !(isNew && kind === 'correct')
+      check(input, {kind, does}) {
+        // An entry added to a correction may give only what changes.
+        const mustBeComplete = !isCorrection && !(isNew && kind === 'correct')
         return [...validateLineTypeAndLevel(input), ...(mustBeComplete ? validateNeededLineFields(does, input) : [])]
       },
       questions: async ({id, kind, does, effectiveOn}, {officialId}, {state}) => [
@@ -226,9 +225,5 @@ export async function parseOrderLineInput(
   const body = {...state.body, ...(line && {officialId: line.officialId})}
   if (acting) return validateActingLineInput(tx, deps, parseFields(acting, body))
   if (does === 'renew') return buildRenewalOrderLine(parseFields(contractRenewalLineFields, body))
-  return {
-    ...parseFields(orderLineFields, body),
-    confirmed: areUnusualValuesConfirmed(body),
-    byPerson: isBrowserSubmission(body),
-  }
+  return {...parseFields(orderLineFields, body), confirmed: areUnusualValuesConfirmed(body)}
 }

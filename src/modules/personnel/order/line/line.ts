@@ -2,11 +2,11 @@
 
 import {idPattern} from '#lib'
 import type {Input} from '#web'
-import type {resignationFactFields} from '../facts/facts.fields.ts'
+import type {appointmentFactFields, resignationFactFields} from '../facts/facts.fields.ts'
 import type {OrderLineTable} from '../tables.ts'
 import type {orderLineFields} from './line.fields.ts'
 
-type LineFormInput = Input<typeof orderLineFields>
+type LineFormInput = Input<typeof orderLineFields & typeof appointmentFactFields>
 type OptionalField =
   | 'toDepartment'
   | 'toRegisterKeeper'
@@ -20,10 +20,10 @@ type OptionalField =
 export type NewOrderLine = Omit<LineFormInput, OptionalField> & Partial<Pick<LineFormInput, OptionalField>>
 
 /**
- * A submitted order entry. `details` holds data specific to its action, `confirmed` means that the user confirmed
- * unusual values, and `byPerson` that it came from a browser form.
+ * A submitted order entry. `details` holds data specific to its action, and `confirmed` means that the user confirmed
+ * unusual values.
  */
-export type OrderLineInput = NewOrderLine & {details?: object; confirmed?: boolean; byPerson?: boolean}
+export type OrderLineInput = NewOrderLine & {details?: object; confirmed?: boolean}
 
 /** Creates the input for a line of a personnel order with only the official set and every other field null. */
 export const blankOrderLine = (officialId: string): NewOrderLine => ({

@@ -48,9 +48,8 @@ export async function assertPlausibleOrderLine(
   line: OrderLineTable,
   input: OrderLineInput,
 ) {
-  const {confirmed, byPerson = false} = input
   for (const {before, after} of await changesOf(db, order, [line])) {
-    const unusual = (confirmed ? [] : findUnusualOfficialValues(before, after, order.effectiveOn, byPerson)).map(
+    const unusual = (input.confirmed ? [] : findUnusualOfficialValues(before, after, order.effectiveOn)).map(
       ({field, message}) => ({
         field: field === 'salary' ? 'toSalary' : 'toPositionTitle',
         message,

@@ -5,7 +5,7 @@ import type {OfficialFormBody} from '../../official/change/index.ts'
 import {createOfficial} from '../../official/official.actions.ts'
 import {civilServant} from '../../official/official.ts'
 import {notAppointedStatus} from '../../official/official-status.ts'
-import {areUnusualValuesConfirmed, isBrowserSubmission, unusualConfirmationField} from '../../official/unusual.ts'
+import {areUnusualValuesConfirmed, unusualConfirmationField} from '../../official/unusual.ts'
 import {positions} from '../../position/position.store.ts'
 import type {PositionLevel, PositionType} from '../../position/position-level.ts'
 import type {PositionTable} from '../../position/tables.ts'
@@ -88,14 +88,13 @@ export async function addNewcomer(tx: Tx, keys: Keys, orderId: string, {input, b
     toPositionLevel: level,
     toSalary: input.toSalary,
     confirmed: areUnusualValuesConfirmed(body),
-    byPerson: isBrowserSubmission(body),
   })
   const obstacles = (await validateOrderBeforeIssue(tx.db, order)).filter((line) => line.officialId === officialId)
   const problems = obstacles.flatMap(({problems}) => problems.map((message) => ({field: 'positionId', message})))
   if (problems.length > 0) throw invalid(problems)
 }
 
-const passedFields = [...Object.keys(newcomerPersonFields), unusualConfirmationField, 'submission']
+const passedFields = [...Object.keys(newcomerPersonFields), unusualConfirmationField]
 
 /** Moves a problem of the personnel file to the field of this form from which the value came. */
 function toOwnField({field, message}: Problem): Problem {

@@ -273,16 +273,9 @@ async function drawOrder(db: Reader, order: OrderTable, drawing: RenderOptions =
   const people = markHiredEmployees(content.people, request?.orderText)
   const {document, wording} = buildPrintedOrderBody(order, {...content, people}, request?.orderText)
   const frame = buildOrderHeadAndSignature(order, people.map(buildPrintedAnnexRow))
-  // API clients read the order's body from `opening`, `also` and `from`.
-  const [opening = '', ...rest] = documentBodyToParagraphs(
-    (await loadBodyWithCustomWording(db, wording, order.id, {requestId: request?.id})) ?? document,
-  )
   const model = {
     ...frame,
     ...common,
-    opening,
-    also: rest.slice(0, -1).join(' ') || null,
-    from: rest.at(-1) ?? '',
     document: toDocumentView(document),
     secrecy: order.secret === 1 ? 'ลับ' : null,
     postLines: splitSignerPost(frame.post),

@@ -202,7 +202,8 @@ test('a file that is not a valid annex is rejected, and users who cannot draft o
 test('an order line is edited in place, in a form pre-filled with its current values', async (t) => {
   const {hr, officials, draft, lines} = await house(t, 2)
   const order = await draft('salary')
-  for (const {id} of officials) await hr.post(`${order}/lines`, {officialId: id, toSalary: '30,000'})
+  for (const {id} of officials)
+    await hr.post(`${order}/lines`, {officialId: id, toSalary: '30,000', unusualConfirmed: 'yes'})
   const [first, second] = await lines()
   const form = (await hr.get(`${order}/lines/${first?.id}/change`)).text
   t.regex(form, /value="30,000"/)
@@ -210,7 +211,7 @@ test('an order line is edited in place, in a form pre-filled with its current va
   const wrong = await hr.post(`${order}/lines/${first?.id}/change`, {toSalary: 'มาก'})
   t.is(wrong.status, 422)
   t.regex(wrong.text, /value="มาก"/)
-  const changed = {toSalary: '31,500', officialId: officials[1]?.id ?? ''}
+  const changed = {toSalary: '31,500', unusualConfirmed: 'yes', officialId: officials[1]?.id ?? ''}
   t.is((await hr.post(`${order}/lines/${first?.id}/change`, changed)).status, 303)
   const after = await lines()
   t.deepEqual(after[0], {...first, toSalary: 3_150_000} as never)

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {setUpNewcomerOffice} from '../../../../support/modules/personnel/newcomer.ts'
 import type {Fields} from '../../../../support/modules/personnel/official-form.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
 
 type Office = Awaited<ReturnType<typeof setUpNewcomerOffice>>
 
@@ -39,11 +40,11 @@ test('a draft correction that is pointed at another order takes that order’s e
 
 test('a correction that cannot take effect is refused as a draft', async (t) => {
   const office = await setUpNewcomerOffice(t)
-  const {hr, official, inForce, enforce} = office
+  const {hr, inForce, enforce} = office
   const at = await draftCorrection(office, await inForce({kind: 'relocate'}, {toPositionNumber: '2001'}))
-  await hr.post(`${at}/lines`, {officialId: official.id})
+  await insertOfficialFromForm(office.deps, 2, office.treasury, {positionNumber: '3002'})
   const [line] = await linesOf(office, at)
-  t.is((await hr.post(`${at}/lines/${line?.id}/change`, {toSalary: '26000'})).status, 303)
+  t.is((await hr.post(`${at}/lines/${line?.id}/change`, {toPositionNumber: '3002'})).status, 303)
   t.is(await enforce(at), 422)
   t.is((await office.page(at)).notice.items.length, 1)
 })

@@ -56,7 +56,7 @@ test('a draft order’s heading can be edited, and a concurrent edit causes a co
 test('a draft order is discarded with a reason, and its number can be reused', async (t) => {
   const {deps, client, recorded, official} = await house(t)
   const {at} = await recorded()
-  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000'})
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000', unusualConfirmed: 'yes'})
   t.is((await client.post(`${at}/discard`, {version: '1', reason: ''})).status, 422)
   t.is((await client.post(`${at}/discard`, {version: '1', reason: 'บันทึกซ้ำ'})).status, 303)
   const page = (await client.get(at)).text
@@ -77,7 +77,7 @@ test('only users who may draft orders can edit or discard a draft', async (t) =>
     t.is((await governor.get(`${at}/${noun}`)).status, 404)
     t.is((await governor.post(`${at}/${noun}`, {version: '1', reason: 'x'})).status, 404)
   }
-  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000'})
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000', unusualConfirmed: 'yes'})
   await client.post(`${at}/enforcement`, {version: '1'})
   for (const noun of ['heading', 'discard']) t.is((await governor.get(`${at}/${noun}`)).status, 403)
   t.is((await client.get(`${at}/heading`)).status, 409)
@@ -86,7 +86,7 @@ test('only users who may draft orders can edit or discard a draft', async (t) =>
 test('an HR officer named in an order can neither remove themselves from it nor put an order that cancels it into force', async (t) => {
   const {client, official, own, recorded} = await house(t)
   const {at} = await recorded({subject: 'ตัดเงินเดือน'})
-  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000', unusualConfirmed: 'yes'})
   const [line] = (await own.getJson(at)).json().lines
   t.like(line, {change: null, removal: null})
   t.is((await own.post(`${at}/lines/${line.id}/removal`)).status, 403)
@@ -104,7 +104,7 @@ test('a draft order cannot be discarded by an HR officer who is named in it', as
   const input = {version: '1', reason: 'ไม่ออกแล้ว'}
   const {at} = await recorded({subject: 'ตัดเงินเดือน'})
   t.true((await own.get(at)).text.includes(`${at}/discard`), 'not named yet')
-  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000', unusualConfirmed: 'yes'})
   t.false((await own.get(at)).text.includes(`${at}/discard`))
   t.is((await own.post(`${at}/discard`, input)).status, 403)
   await client.post(`${at}/enforcement`, {version: '1'})
@@ -112,7 +112,7 @@ test('a draft order cannot be discarded by an HR officer who is named in it', as
   t.is((await own.post(`${back}/discard`, input)).status, 403, 'nor one that takes such an order back')
   const {at: other} = await recorded({number: '79'})
   const someone = await insertOfficialFromForm(deps, 2, official.unitId)
-  await client.post(`${other}/lines`, {officialId: someone.id, toSalary: '30,000'})
+  await client.post(`${other}/lines`, {officialId: someone.id, toSalary: '30,000', unusualConfirmed: 'yes'})
   await client.post(`${other}/enforcement`, {version: '1'})
   const {kind: _, ...heading} = {...paper, number: '78', correctsOrderId: other.slice(-26), version: '1'}
   t.is((await own.post(`${back}/heading`, heading)).status, 403, 'nor turns it to another order')
@@ -123,9 +123,9 @@ test('an HR officer who changes a cancellation draft to target an order that nam
   const {deps, client, official, own, recorded} = await house(t)
   const {at: harmless} = await recorded({number: '1'})
   const {at} = await recorded({number: '2'})
-  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000', unusualConfirmed: 'yes'})
   const someone = await insertOfficialFromForm(deps, 2, official.unitId)
-  await client.post(`${harmless}/lines`, {officialId: someone.id, toSalary: '30,000'})
+  await client.post(`${harmless}/lines`, {officialId: someone.id, toSalary: '30,000', unusualConfirmed: 'yes'})
   for (const each of [harmless, at]) await client.post(`${each}/enforcement`, {version: '1'})
   const {kind: _, ...heading} = {...paper, number: '3', subject: 'ยกเลิกคำสั่ง', correctsOrderId: harmless.slice(-26)}
   const {at: back} = await recorded({...heading, kind: 'cancel'})
@@ -137,7 +137,7 @@ test('an HR officer who changes a cancellation draft to target an order that nam
 test('an official can be removed from a draft personnel order', async (t) => {
   const {client, official, recorded} = await house(t)
   const {at} = await recorded()
-  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000'})
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000', unusualConfirmed: 'yes'})
   const [{id}] = (await client.getJson(at)).json().lines
   t.is((await client.post(`${at}/lines/${id}/removal`)).status, 303)
   t.deepEqual((await client.getJson(at)).json().lines, [])

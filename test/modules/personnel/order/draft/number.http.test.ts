@@ -13,7 +13,7 @@ test('the part after the last slash of a document number is read as its year, if
 
 test('a recorded order’s number is normalised and must be unique, and a conflicting year is reported with the other errors', async (t) => {
   const {deps, draft, record, page} = await setUpPersonnelOrderOffice(t)
-  const at = await draft({number: '๒๔๕/๒๕๗๐'})
+  const at = await draft({number: '๒๔๕/๒๕๗๐'}, {toSalary: '26000'})
   t.is((await page(at)).title, 'เลื่อนเงินเดือน (245/2570)')
   t.is((await record({number: '0245'})).status, 422)
   t.is((await record({number: '246/2570', numberYear: ''})).status, 303)
@@ -28,7 +28,7 @@ test('a recorded order’s number is normalised and must be unique, and a confli
 test('automatic order numbering continues after the numbers of orders that the province issued on paper', async (t) => {
   const {deps, province, draft, record, send} = await setUpPersonnelOrderOffice(t)
   await record({number: '5000'})
-  const at = await draft({issuer: 'ผู้ว่าราชการจังหวัดมุกดาหาร', number: '13120'})
+  const at = await draft({issuer: 'ผู้ว่าราชการจังหวัดมุกดาหาร', number: '13120'}, {toSalary: '26000'})
   await send(`${at}/heading`, {number: '1312'})
   const holder = {subject: 'Order', subjectId: province, label: 'ย้าย', on: '2027-01-15'}
   const next = async (code: string) =>
@@ -43,7 +43,7 @@ test('automatic order numbering continues after the numbers of orders that the p
 test('the people in an order are numbered without a gap after one is removed from its draft or by a correction', async (t) => {
   const {deps, hr, treasury, draft, page, send, enforce} = await setUpPersonnelOrderOffice(t)
   const other = await draft({number: '1'}, {toSalary: '26000'})
-  const order = await draft({number: '2'})
+  const order = await draft({number: '2'}, {toSalary: '26000'})
   for (const nth of [2, 3]) {
     const {id} = await insertOfficialFromForm(deps, nth, treasury)
     for (const path of [other, order])

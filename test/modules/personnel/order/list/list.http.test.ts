@@ -42,7 +42,7 @@ async function house(t: ExecutionContext) {
 test('orders can be filtered by type, status, year and origin, searched by number and person, and exported as shown', async (t) => {
   const {hr, official, make, subjects, exported} = await house(t)
   const first = await make('เลื่อนเงินเดือนรอบแรก', {number: '77'})
-  await hr.post(`${first}/lines`, {officialId: official.id, toSalary: '30,000'})
+  await hr.post(`${first}/lines`, {officialId: official.id, toSalary: '30,000', unusualConfirmed: 'yes'})
   await make('ย้ายของกรม', {number: '770', numberYear: '2569', kind: 'relocate'})
   await make('ร่างของจังหวัด')
   const expected = {

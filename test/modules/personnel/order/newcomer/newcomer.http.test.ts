@@ -92,7 +92,7 @@ test('a newcomer’s file goes with the line or the draft, unless another order 
   t.is(await countFiles(office), 1)
   for (const path of [at, `${at}/print`, `${request}`, `${request}/print`]) t.is((await hr.get(path)).status, 200, path)
   const again = await appoint()
-  await draft({kind: 'instate'}, {officialId: again.id, toUnitId: treasury})
+  await draft({kind: 'instate'}, {officialId: again.id, toUnitId: treasury, toSalary: '18,150'})
   t.is((await send(`${again.at}/discard`, {reason: 'กรมออกคำสั่งเอง'})).status, 303)
   t.is(await countFiles(office), 2)
 })
@@ -130,7 +130,8 @@ test('the order for a government employee hires by contract, and leaves a place 
   const office = await setUpNewcomerOffice(t)
   const {at} = await office.appoint({positionId: await office.addPosition('7', employeePost)})
   const assertWording = async () => {
-    const {subject, opening} = await office.page(`${at}/print`)
+    const {subject, document} = await office.page(`${at}/print`)
+    const {opening} = document
     t.is(subject, 'เรื่อง จ้างพนักงานราชการ')
     t.regex(opening, /^อาศัยอำนาจตาม \.+ \(ระบุ.*ให้จ้าง นางสาวมาใหม่ ตั้งใจ เป็นพนักงานราชการตามสัญญาจ้าง ในตำแหน่ง/)
     t.notRegex(opening, /บรรจุ|รับราชการ|เงินเดือน/)

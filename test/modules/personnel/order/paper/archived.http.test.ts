@@ -33,7 +33,10 @@ async function issued(t: ExecutionContext) {
   const heading = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/2/2570'}
   const {location: order = ''} = await hr.post('/personnel/orders', heading)
   for (const official of officials)
-    t.is((await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230'})).status, 303)
+    t.is(
+      (await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230', unusualConfirmed: 'yes'})).status,
+      303,
+    )
   const {location: paper} = await hr.post(`${order}/proposal`, {route: 'governor'})
   t.is((await governor.post(`${paper}/signature`, {outcome: 'approve', version: '1'})).status, 303)
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()

@@ -70,7 +70,11 @@ const question = /ข้อความระบุ/
 
 test('a promotion’s wording raises a question about 44,500 baht, and none about the 43,280 in the file', async (t) => {
   const {hr, drafted} = await office(t)
-  const {at, editor} = await drafted('promote', {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '43280'})
+  const {at, editor} = await drafted('promote', {
+    toPositionLevel: 'ชำนาญการพิเศษ',
+    toSalary: '43280',
+    unusualConfirmed: 'yes',
+  })
   const type = (amount: string, path = editor) =>
     submitEditedWording(hr, path, (text) => `${text} โดยให้ได้รับเงินเดือน ${amount} บาท`, {confirmed: 'none'})
   t.regex((await type('44,500')).text, /ข้อความระบุ 44,500/)

@@ -26,7 +26,7 @@ async function said(client: Client, page: string): Promise<Line[]> {
   return panels.flatMap(({model}) => model.lines ?? [])
 }
 
-const line = {toPositionType: 'วิชาการ', consent: '', administration: 'provincial'}
+const line = {toPositionType: 'วิชาการ', consent: ''}
 
 /** Creates a draft provincial order with one line, and returns its path. */
 async function drafted({hr, official}: Awaited<ReturnType<typeof house>>, head: object, more: object) {
@@ -65,7 +65,11 @@ test('a draft promotion order by the governor breaches the rule on appointing au
   t.is(anchor, 'f-delegationCited')
   t.true((await hr.get(place)).text.includes(`id="${anchor}"`))
   t.is((await (await as('governor')).get(place)).status, 404)
-  t.is((await hr.post(place, {...(await answers(hr, place)), delegationCited: 'yes'})).status, 303)
+  t.is(
+    (await hr.post(place, {...(await answers(hr, place)), delegationCited: 'yes', administration: 'provincial'}))
+      .status,
+    303,
+  )
   await runJobs(deps)
   t.deepEqual([...new Set((await said(hr, order)).map(({outcome}) => outcome))], ['met'])
 })
