@@ -145,7 +145,6 @@ export function agendaItemPage(read: AgendaItemPageData, reader: PageViewerConte
     viewer: papers.some(({pdf}) => pdf) ? pdfjsUrl() : null,
     addPapers: editsPapers ? `${path}/papers` : null,
     retitle: editsPapers && papers.length > 0 ? `${path}/papers/titles` : null,
-    removals: editsPapers ? papers.map(removalOf) : [],
     copies: canEdit ? buildSecretCopiesCard({row, item}, read.copies) : null,
     concerned: canEdit ? buildPartiesCard(read, reader) : null,
     decision: buildDecisionCard(read, canEdit, reader),

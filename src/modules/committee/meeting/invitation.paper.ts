@@ -140,9 +140,6 @@ function invitationSheet(row: MeetingRow, office: string, document: DocumentBody
     to: 'กรรมการทุกท่าน',
     enclosure: 'ระเบียบวาระการประชุมและเอกสารประกอบ จำนวน 1 ชุด',
     document: toDocumentView(document),
-    opening: document.opening,
-    resolved: isReconvenedInvitation(row) ? [reducedQuorumText] : [],
-    asked: [document.closing],
     responsibleUnit: formatSecretariatName(row.committeeName),
     signer: `เลขานุการ${committee}`,
   }

@@ -183,8 +183,6 @@ export function meetingFormRoutes(router: Routes, deps: Deps): void {
     path: `${meetingRoute}/correction`,
     ...correctionForm(deps, meetingNoticeCorrection),
     fields: noticeCorrectionFields,
-    // The page requires these fields. Only API clients may omit them.
-    widgets: () => ({letter: {optional: false}, sentOn: {optional: false}, manner: {optional: false}}),
     values: (row) => ({
       ...row,
       letter: row.noticeLetter,

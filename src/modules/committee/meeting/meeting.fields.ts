@@ -1,13 +1,8 @@
 // The fields of a meeting's forms.
 import {z} from 'zod'
 import {field, type Input, type VersionedInput} from '#web'
-import {multipleChoiceSchema, optionalText} from '#web/fields'
-import {
-  acceptedMeetingSafeguards,
-  clockTimeSchema,
-  electronicMeetingSafeguards,
-  meetingReplyAnswers,
-} from './meeting.ts'
+import {optionalText} from '#web/fields'
+import {clockTimeSchema, electronicMeetingSafeguards, meetingReplyAnswers} from './meeting.ts'
 
 const hourAndPlace = {
   startsAt: field.custom({kind: 'text', help: 'meeting.field.startsAtHelp', width: 'short', max: 20}, clockTimeSchema),
@@ -30,14 +25,11 @@ export const meetingFields = {
   heldOn: field.actDay(),
   ...hourAndPlace,
   electronic: field.checkbox({help: 'meeting.field.electronicHelp'}),
-  controls: field.withSchema(
-    field.checkboxes(electronicMeetingSafeguards, 'meeting.control', {
-      help: 'meeting.field.controlsHelp',
-      optional: true,
-      shownIf: ifElectronic,
-    }),
-    multipleChoiceSchema(acceptedMeetingSafeguards),
-  ),
+  controls: field.checkboxes(electronicMeetingSafeguards, 'meeting.control', {
+    help: 'meeting.field.controlsHelp',
+    optional: true,
+    shownIf: ifElectronic,
+  }),
   link,
 }
 export type MeetingInput = Omit<Input<typeof meetingFields>, 'link'> & {link?: string | null}
@@ -97,18 +89,14 @@ const ifMannerElectronic = {field: 'manner', is: ['electronic']}
 export const noticeCorrectionFields = {
   heldOn: field.actDay({usualWithin: 180}),
   ...hourAndPlace,
-  /**
-   * Whether the meeting is held in a room or online. If an API client omits this field, the stored choice stays
-   * unchanged, as do the online meeting's safeguards (`controls`) and URL (`link`).
-   */
-  manner: field.radios(['room', 'electronic'], 'meeting.manner', {optional: true}),
+  manner: field.radios(['room', 'electronic'], 'meeting.manner'),
   controls: field.custom(
     {...meetingFields.controls.widget, shownIf: ifMannerElectronic},
     z.preprocess((sent) => sent || null, meetingFields.controls.schema),
   ),
   link: field.custom({...link.widget, shownIf: ifMannerElectronic}, link.schema),
-  letter: field.text(120, {optional: true}),
-  sentOn: field.actDay({optional: true}),
+  letter: field.text(120),
+  sentOn: field.actDay(),
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
   urgentReason,
 }

@@ -7,11 +7,11 @@ import {loadMinutesConfirmationDates} from '../from-paper/past-meeting.store.ts'
 import {wordMinutesDeadline} from '../minutes/minutes.tasks.ts'
 import {minutesSubject} from '../minutes/minutes.ts'
 import {
-  acceptedMeetingSafeguards,
   electronicMeetingSafeguards,
   isMeetingFromPaper,
   meetingSubject,
   readMeetingSafeguards,
+  storedMeetingSafeguards,
   wasRecordedLiveAtMeeting,
 } from './meeting.ts'
 import {
@@ -80,7 +80,7 @@ export const meetingFactDefinitions: Subject = {
     },
     electronicControlsMissing: {
       type: 'list',
-      valueKeys: Object.fromEntries(acceptedMeetingSafeguards.map((name) => [name, `meeting.control.${name}`])),
+      valueKeys: Object.fromEntries(storedMeetingSafeguards.map((name) => [name, `meeting.control.${name}`])),
       label: {th: 'สิ่งที่ยังไม่ได้จัดให้มีในการประชุมผ่านสื่ออิเล็กทรอนิกส์', en: 'electronic controls that are missing'},
       question: {
         th: 'การประชุมผ่านสื่ออิเล็กทรอนิกส์ได้จัดให้มีมาตรการครบทุกข้อหรือไม่',

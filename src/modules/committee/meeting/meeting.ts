@@ -41,8 +41,8 @@ export const meetingTones = {
  */
 export const electronicMeetingSafeguards = ['identity', 'voting', 'minutes', 'recording', 'traffic'] as const
 
-/** Earlier releases also asked whether procurement was discussed. Programs may still send that value, and rows hold it. */
-export const acceptedMeetingSafeguards = [...electronicMeetingSafeguards, 'no-procurement'] as const
+/** The values that stored meetings can hold. Earlier releases also asked whether procurement was discussed. */
+export const storedMeetingSafeguards = [...electronicMeetingSafeguards, 'no-procurement'] as const
 
 /**
  * Returns the controls that were stated to be in place, and those stated to be missing. Any other control is unknown.

@@ -167,9 +167,9 @@ export const meetingNoticeCorrection = meetings.correction({
   },
   async apply(tx, row, input: NoticeCorrection, {deps}) {
     const {heldOn, startsAt, place, urgentReason, reason} = input
-    const letter = {noticeLetter: input.letter ?? row.noticeLetter, noticeSentOn: input.sentOn ?? row.noticeSentOn!}
-    const electronic = input.manner === null ? row.electronic === 1 : input.manner === 'electronic'
-    const online = input.manner === null ? {} : buildElectronicMeetingColumns({...input, electronic})
+    const letter = {noticeLetter: input.letter, noticeSentOn: input.sentOn}
+    const electronic = input.manner === 'electronic'
+    const online = buildElectronicMeetingColumns({...input, electronic})
     const aboutLink = input.link === row.link ? [] : validateOnlineMeetingUrl({link: input.link, electronic})
     const isMoved = hasChangedFields(row, {heldOn, startsAt, place, electronic: electronic ? 1 : 0})
     if (

@@ -3,7 +3,7 @@ import {assertVersionUnchanged, type Deps, insertOrRejectDuplicate, systemActor,
 import {conflict, forbidden, invalidField, notFound, orNotFound, pluckIds} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {correctionReason, field, type Input, type VersionedInput} from '#web'
-import {agendaItems, findVisibleAgendaItem} from '../agenda/agenda-item.store.ts'
+import {findVisibleAgendaItem} from '../agenda/agenda-item.store.ts'
 import {agendaItemSubject, parseNameLines} from '../agenda/agenda-item.ts'
 import {withdrawMinutesConfirmations} from '../agenda/confirmation-item.ts'
 import {findMismatchedVotes} from '../correction/mismatched-votes.ts'
@@ -42,9 +42,6 @@ export const minutesFields = {
   checkedBy: field.text(240, {optional: true}),
 }
 type MinutesInput = VersionedInput<typeof minutesFields>
-
-export const discussionFields = {discussion: field.prose(60_000, {optional: true, rows: 16})}
-type DiscussionInput = VersionedInput<typeof discussionFields>
 
 export const minutesCommentFields = {
   itemId: field.reference({label: 'minutes.field.item', optional: true, blank: 'minutes.field.whole'}),
@@ -139,24 +136,6 @@ export async function editMinutes(tx: Tx, meetingId: string, {version, ...input}
       attending: [...staff, ...parseNameLines(input.guests)],
     })
   await minutesEntity.change(tx, row, {...input, document}, 'edited')
-}
-
-/** Changes what the minutes say about one item. @throws Refusal conflict: somebody else has changed it */
-export async function editMinutesItemDiscussion(
-  tx: Tx,
-  meetingId: string,
-  itemId: string,
-  {discussion, version}: DiscussionInput,
-): Promise<void> {
-  await lockEditableMinutes(tx, meetingId, null)
-  const item = orNotFound(await findVisibleAgendaItem(tx.db, tx.ability, meetingId, itemId))
-  assertVersionUnchanged(item, version)
-  await agendaItems.update(tx, item, {discussion})
-  minutesEntity.tell(tx, item, 'edited', {
-    subject: agendaItemSubject,
-    before: {discussion: item.discussion},
-    after: {discussion},
-  })
 }
 
 async function assertVotesMatchAttendance({db}: Tx, deps: Deps, meetingId: string): Promise<void> {

@@ -12,7 +12,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {findVisibleAgendaItem, listAgendaItemPositions} from '../agenda/agenda-item.store.ts'
+import {listAgendaItemPositions} from '../agenda/agenda-item.store.ts'
 import {numberAgendaItems} from '../agenda/agenda-item.ts'
 import {formatSecretDocumentTitle} from '../agenda/download-name.ts'
 import {findMismatchedVotes} from '../correction/mismatched-votes.ts'
@@ -34,9 +34,7 @@ import {
   commentOnMinutes,
   confirmMinutes,
   createDraftMinutes,
-  discussionFields,
   editMinutes,
-  editMinutesItemDiscussion,
   minutesCommentFields,
   minutesCompletionFields,
   minutesConfirmationFields,
@@ -113,24 +111,6 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     version: ({minutes}) => minutes?.version ?? 0,
     page: ({meeting, minutes}, t) => (minutes ? {} : {above: meetingCrumbs(meeting, t), back: meetingPath(meeting.id)}),
     run: (tx, {meeting}, input, {version}) => recordMinutesCompletion(tx, meeting.id, {...input, version}),
-    flash: 'minutes.said.edited',
-  })
-  form('discussion', {
-    path: `${minutesRoute}/items/:item`,
-    async load(ctx: Ctx) {
-      const {meeting, minutes} = await editable(ctx)
-      const item = orNotFound(
-        await findVisibleAgendaItem(deps.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item)),
-      )
-      return {meeting, minutes, item}
-    },
-    requireOpen: requireUnconfirmed,
-    fields: discussionFields,
-    values: ({item}) => item,
-    version: ({item}) => item.version,
-    page: ({item}) => ({lead: item.title}),
-    run: (tx, {meeting, item}, input, {version}) =>
-      editMinutesItemDiscussion(tx, meeting.id, item.id, {...input, version}),
     flash: 'minutes.said.edited',
   })
   form('remark', {

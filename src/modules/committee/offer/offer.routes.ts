@@ -12,7 +12,6 @@ import {
   parseQueryParams,
   type Routes,
   translatorFor,
-  wantsJson,
 } from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {redirectToSavedItem} from '../agenda/item-reading.ts'
@@ -192,7 +191,7 @@ function secretaryForms(router: Routes, deps: Deps): void {
     path: `${offerRoute}/placing`,
     ...ofOffer,
     async elsewhere(offer, ctx) {
-      if (!offer || wantsJson(ctx) || (await meetingsFor(offer, ctx)).length > 0) return null
+      if (!offer || (await meetingsFor(offer, ctx)).length > 0) return null
       return {location: `/meetings/new?committee=${offer.committeeId}`, flash: {key: 'offer.problem.noMeeting'}}
     },
     async requireOpen(offer, ctx) {

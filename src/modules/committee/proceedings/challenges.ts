@@ -1,7 +1,3 @@
-// When a member's impartiality on an agenda item is challenged, the others may vote by secret ballot to let the member
-// stay (Administrative Procedure Act, section 15). For each item, the proceedings form has one row of fields per
-// recorded ballot, and an empty row for a new one.
-import {field} from '#web'
 import type {RecusalTable} from '../tables.ts'
 
 type RecordedRecusals = {recusals: readonly RecusalTable[]}
@@ -16,9 +12,3 @@ export const buildRecusalChallengeBallotRows = (recorded: RecordedRecusals, item
     key: `${itemId}-${index}`,
     recusal,
   }))
-
-/** Returns the form field names of all challenge ballots of an item. */
-export const listChallengeBallotFieldNames = (recorded: RecordedRecusals, itemId: string): string[] =>
-  buildRecusalChallengeBallotRows(recorded, itemId).flatMap(({key}) =>
-    challengeFieldNames.map((name) => field.rowField(name, key)),
-  )

@@ -9,7 +9,7 @@ import {clockTimeSchema, optionalClockTimeSchema} from '../meeting/meeting.ts'
 import {buildMemberSelectOptions} from '../meeting/meeting-reading.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {discussionFields, minutesFields} from '../minutes/minutes.actions.ts'
+import {minutesFields} from '../minutes/minutes.actions.ts'
 import {
   alternativeDecisionField,
   buildRemarkAnswerFields,
@@ -83,10 +83,7 @@ const countedMethods = ['show', 'by-name', 'secret'] as const
 
 const itemPart = (members: readonly Seat[]) => ({
   outcome: field.radios(itemOutcomes, 'proceedings.outcome', {label: label('outcome')}),
-  discussion: field.custom(
-    {...discussionFields.discussion.widget, label: 'room.notes', rows: 3},
-    discussionFields.discussion.schema,
-  ),
+  discussion: field.prose(60_000, {label: 'room.notes', optional: true, rows: 3}),
   text: field.custom(
     {kind: 'textarea', label: label('text'), help: help('text'), max: 20_000, rows: 3},
     optionalText(20_000),

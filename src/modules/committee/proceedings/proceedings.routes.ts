@@ -12,7 +12,6 @@ import {
 import {meetingPath} from '../meeting/meeting.ts'
 import {meetingCrumbs, requireEditableMeeting} from '../meeting/meeting-reading.ts'
 import {minutesPath} from '../minutes/minutes.ts'
-import {listChallengeBallotFieldNames} from './challenges.ts'
 import {deleteProceedingsDrafts, loadProceedingsDraft, saveProceedingsDraft} from './draft.store.ts'
 import {assertProceedingsEditable, lockProceedings, recordProceedings} from './proceedings.actions.ts'
 import {buildProceedingsFields, proceedingsFields} from './proceedings.fields.ts'
@@ -35,10 +34,6 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
     for (const name of proceedings.editable.flatMap(({id}) =>
       longTextFieldNames.map((text) => field.rowField(text, id)),
     ))
-      ctx.state.body[name] ??= values[name] ?? ''
-    // If an API client omits the fields for the ballots on members whose impartiality was challenged, the stored
-    // ballots stay unchanged.
-    for (const name of proceedings.editable.flatMap(({id}) => listChallengeBallotFieldNames(proceedings, id)))
       ctx.state.body[name] ??= values[name] ?? ''
   }
   return {

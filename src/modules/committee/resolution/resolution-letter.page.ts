@@ -123,9 +123,13 @@ export async function isResolutionLetterOutdated(db: Reader, letterId: string) {
   const {resolution, letter} = found
   if ((await wasTaskCorrectedSince(db, letter)) && misstatesTasks(letter, await listResolutionTasks(db, resolution.id)))
     return true
-  const issued = await loadLastEditionModel<ReturnType<typeof letterSheet>>(db, resolutionLetterTemplate.name, letterId)
+  const issued = await loadLastEditionModel<ReturnType<typeof letterSheet> & {opening?: string}>(
+    db,
+    resolutionLetterTemplate.name,
+    letterId,
+  )
   if (!issued) return false
-  const {meetingNumber, opening, resolved} = issued
+  const {meetingNumber, opening = '', resolved} = issued
   const number = meetingNumberOf(resolution)
   // Older archived letters, from before their wording became editable, have no `meetingNumber` field. For those, look
   // for the number in the opening sentence.
@@ -180,9 +184,8 @@ function letterSheet(
     enclosure: row.enclosure,
     meetingNumber: meetingNumberOf(resolution),
     document: toDocumentView(document),
-    opening: document.opening,
+    // `isResolutionLetterOutdated` reads these lines from the archived letter.
     resolved: resolvedLines(resolution),
-    asked: paragraphsOf(row.text),
     responsibleUnit: formatSecretariatName(committeeName),
     signer: row.signer,
   }

@@ -13,10 +13,16 @@ import {
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const link = 'https://meet.example/j/123?pwd=secret'
-const called = {heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
+const called = {
+  heldOn: '15/1/2570',
+  startsAt: '09:30',
+  place: 'ห้องประชุมแก้วมุกดา',
+  letter: 'มห 0017.5/ว 1',
+  sentOn: '5/1/2570',
+}
 
 test('a meeting can be moved online after the invitation; members see its link, which stays out of documents and history', async (t) => {
-  const {secretary, meeting, members, edit, post, read, end, versionOf} = await setUpMeetingWithManualClock(
+  const {secretary, meeting, members, edit, post, end, versionOf} = await setUpMeetingWithManualClock(
     t,
     [agendaItemInput()],
     5,
@@ -29,12 +35,7 @@ test('a meeting can be moved online after the invitation; members see its link, 
   await edit(path, {...called, manner: 'electronic', link})
   const shown = await members[0]?.client.getJson(meeting)
   t.true(shown?.json().facts.some(({href}: {href: string}) => href === link))
-  await edit(path, {...called, place: 'ห้อง 2'})
-  t.like(
-    (await read(path)).form.fields,
-    {manner: {value: 'electronic'}, link: {value: link}},
-    'a program leaves both alone',
-  )
+  await edit(path, {...called, place: 'ห้อง 2', manner: 'electronic', link})
   t.regex((await secretary.get(`${meeting}/invitation`)).text, /ณ ห้อง 2 และผ่านสื่ออิเล็กทรอนิกส์/)
 
   await post(`${meeting}/arrivals`, {memberId: members[5]?.id, online: 'yes'})

@@ -1,5 +1,6 @@
 import test from 'ava'
 import {postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {prefilledValues} from '../../../support/modules/personnel/official-form.ts'
 import {submitWithOverrides} from '../../../support/modules/salary/salary.ts'
 
 test('correcting the venue after the invitation asks members who had replied to reply again', async (t) => {
@@ -8,7 +9,8 @@ test('correcting the venue after the invitation asks members who had replied to 
   await postAcceptedForm(t, client, `${meeting}/members/${id}/reply`, {answer: 'attends'})
   t.notRegex((await client.get('/')).text, /#reply/)
   const path = `${meeting}/correction`
-  const fields = {heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้องภูผาเทิบ', reason: 'พิมพ์ผิด', version: '2'}
+  const shown = prefilledValues((await secretary.getJson(path)).json().form)
+  const fields = {...shown, place: 'ห้องภูผาเทิบ', reason: 'พิมพ์ผิด'}
   t.is((await client.post(path, fields)).status, 403)
   t.is((await secretary.post(path, {...fields, place: 'ห้องประชุมแก้วมุกดา'})).status, 409)
   t.regex(

@@ -9,7 +9,7 @@ test('an online meeting’s control is unknown until it is ticked or stated to b
   const {deps, secretary, committeeId, members} = await setUpCommitteeWithMembers(t, {members: 1})
   const post = (path: string, fields = {}) => postAcceptedForm(t, secretary, path, fields)
   const plan = {committeeId, heldOn: '2027-01-15', startsAt: '09:30', electronic: 'yes'}
-  const meeting = await post('/meetings', {...plan, controls: ['identity', 'no-procurement']})
+  const meeting = await post('/meetings', {...plan, controls: ['identity']})
   await post(`${meeting}/notice`, {letter: 'ว 2', sentOn: '2027-01-12', version: '1'})
   for (const {id} of members) await post(`${meeting}/arrivals`, {memberId: id})
   await post(`${meeting}/opening`)

@@ -206,13 +206,13 @@ test('the items of a cancelled meeting move to the same sections of the next age
 test('an invitation to a reconvened meeting states the reduced quorum only if that quorum will apply', async (t) => {
   const {meeting, committeeId, post, read, edit} = await setUpMeetingWithManualClock(t, [], 1)
   await post(`${meeting}/failure`)
-  for (const [heldOn, recallStated, sentences] of [
-    ['25/1/2570', 'yes', 1],
-    ['25/1/2570', '', 0],
-    ['25/2/2570', 'yes', 0],
+  for (const [heldOn, recallStated, isStated] of [
+    ['25/1/2570', 'yes', true],
+    ['25/1/2570', '', false],
+    ['25/2/2570', 'yes', false],
   ] as const) {
     const next = await post('/meetings', {committeeId, ...plan, heldOn, recallOf: meeting.split('/').at(-1)})
     await edit(`${next}/notice`, {letter: 'มห 2', sentOn: '15/1/2570', ...(recallStated && {recallStated})})
-    t.is((await read(`${next}/invitation`)).resolved.length, sentences)
+    t.is(JSON.stringify((await read(`${next}/invitation`)).document).includes('หนึ่งในสาม'), isStated)
   }
 })

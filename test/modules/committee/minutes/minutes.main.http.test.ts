@@ -63,18 +63,13 @@ test('minutes are generated from the meeting’s record, accept comments, and ar
   t.regex(early.text, /ยังมีข้อสังเกตของกรรมการที่ไม่ได้ตอบ/)
   const {reply} = (await secretary.getJson(minutes)).json().remarks.find((each: {reply: string | null}) => each.reply)
   await postAcceptedForm(t, secretary, reply, {answer: 'ชื่อถูกต้องตามคำสั่งแต่งตั้งแล้ว จึงไม่แก้ไข', version: '1'})
-  const [item = ''] = items.slice(1).map((each) => each.split('/').at(-1) ?? '')
-  const words = (await secretary.getJson(`${minutes}/items/${item}`)).json()
-  await postAcceptedForm(t, secretary, `${minutes}/items/${item}`, {
-    discussion: 'ตามแผนพัฒนาจังหวัด',
-    version: `${words.form.version}`,
-  })
+  const notes = `${items[1]}/discussion`
+  const {form} = (await secretary.getJson(notes)).json()
+  await postAcceptedForm(t, secretary, notes, {discussion: 'ตามแผนพัฒนาจังหวัด', version: `${form.version}`})
   await postAcceptedForm(t, secretary, `${minutes}/confirmation`, input)
-  const after = await secretary.post(`${minutes}/items/${item}`, {discussion: 'อื่น', version: '9'})
+  const after = await secretary.post(notes, {discussion: 'อื่น', version: '9'})
   t.is(after.status, 409)
   t.regex(extractErrorText(after.text), /รับรองรายงานนี้แล้ว/)
-  const noted = await secretary.post(`${items[1]}/discussion`, {discussion: 'อื่น', version: '9'})
-  t.regex(extractErrorText(noted.text), /รับรองรายงานนี้แล้ว/, 'nor by the notes of the room')
   const dissent = await secretary.post(`${items[1]}/dissents`, {memberId: members[1]?.id ?? '', reason: 'ไม่เห็นด้วย'})
   t.regex(extractErrorText(dissent.text), /รับรองรายงานนี้แล้ว/, 'nor by a dissent')
   const kept = (await chair.getJson(minutes)).json()

@@ -72,8 +72,6 @@ test('a ballot recorded live appears in the proceedings form, and survives a sub
   const before = await stored()
   const shown = await readProceedingsDefaults(secretary, meeting)
   t.like(shown, ballot(items[0], members[2], '4'))
-  const others = Object.entries(shown).filter(([name]) => !/^(challenge|keepVotes)/.test(name))
-  await post(`${meeting}/proceedings`, {...Object.fromEntries(others), reason: 'ตรวจทาน'})
   await createProceedingsFormActions(t, office).record({reason: 'ตรวจทาน'})
   t.deepEqual(await stored(), before)
 })

@@ -193,7 +193,7 @@ test('a draft gets a conflict instead of overwriting a later change, and can be 
   const {secretary, meeting, items, plain, post, edit, submit, record} = await setUpUnrecordedPastMeeting(t)
   await record(plain)
   await post(`${meeting}/proceedings/draft`, {...(await readProceedingsDefaults(secretary, meeting)), ended: '12.00'})
-  await edit(`${meeting}/minutes/items/${extractIdFromPathEnd(items[0] ?? '')}`, {discussion: 'ข้อความของเพื่อนร่วมงาน'})
+  await edit(`${items[0]}/discussion`, {discussion: 'ข้อความของเพื่อนร่วมงาน'})
   const answer = await submit({})
   t.is(answer.status, 409)
   t.regex(answer.text, /ข้อความของเพื่อนร่วมงาน/)
@@ -285,7 +285,7 @@ test('a past meeting stays on the secretary’s Today page until its proceedings
 })
 
 test('using the live meeting page after the meeting date does not put the order of items, arrivals or departures into the minutes', async (t) => {
-  const {meeting, items, member, post, edit, minutes} = await setUpUnrecordedPastMeeting(t)
+  const {deps, meeting, items, member, post, minutes} = await setUpUnrecordedPastMeeting(t)
   for (const index of [0, 1, 2, 3]) await member('arrivals', index)
   await post(`${meeting}/opening`)
   await member('departures', 3)
@@ -293,7 +293,9 @@ test('using the live meeting page after the meeting date does not put the order 
   await member('arrivals', 3)
   await post(`${items[0]}/closing`, {as: 'noted'})
   for (const step of ['ending', 'minutes']) await post(`${meeting}/${step}`)
-  await edit(`${meeting}/minutes/items/${extractIdFromPathEnd(items[1] ?? '')}`, {discussion: 'หารือแล้ว'})
+  // Earlier releases let the secretary give a text to an item that was never opened.
+  const unopened = extractIdFromPathEnd(items[1] ?? '')
+  await deps.db.updateTable('agendaItem').set({discussion: 'หารือแล้ว'}).where('id', '=', unopened).execute()
   const {course, present, parts} = await minutes()
   t.notRegex(course.join(), /ตามลำดับ/)
   t.notRegex(present.join(), /ห้องประชุม/)

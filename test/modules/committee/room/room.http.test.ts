@@ -168,7 +168,7 @@ test('a meeting without a quorum fails and is reconvened with a quorum of one th
   t.is((await secretary.getJson(next)).json().agenda[3].items.length, 1, 'the same agenda')
   const letters = [await secretary.getJson(`${meeting}/invitation`), await secretary.getJson(`${next}/invitation`)]
   t.deepEqual(
-    letters.map((letter) => letter.json().resolved.some((text: string) => text.includes('หนึ่งในสาม'))),
+    letters.map((letter) => JSON.stringify(letter.json().document).includes('หนึ่งในสาม')),
     [false, true],
     'a third is enough only where the letter says so',
   )

@@ -106,7 +106,7 @@ test('a committee decides a matter without seeing its petitioner, and can read n
   await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'ให้ร่วมกันซ่อม', version: '1'})
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   await postAcceptedForm(t, secretary, `${meeting}/minutes`)
-  const discussion = `${meeting}/minutes/items/${item.split('/').at(-1)}`
+  const discussion = `${item}/discussion`
   const {version} = (await secretary.getJson(discussion)).json().form
   await postAcceptedForm(t, secretary, discussion, {discussion: 'แขวงรับว่าเป็นถนนของตน', version: String(version)})
   t.notRegex((await officer.get(path)).text, /แขวงรับว่า/, 'a draft stays with the secretary')

@@ -140,10 +140,12 @@ export const minutesStories: Record<string, Story> = {
   async 'minutes that were sent to the members'(t) {
     const {deps, secretary, members, meeting, items, post} = await setUpMeetingWithManualClock(t)
     const [item = ''] = items
-    for (const step of ['opening', 'ending', 'minutes']) await post(`${meeting}/${step}`)
+    for (const path of [meeting, item]) await post(`${path}/opening`)
+    await post(`${item}/closing`, {as: 'noted'})
+    for (const step of ['ending', 'minutes']) await post(`${meeting}/${step}`)
     for (const text of [deletedText, releasedText]) {
       await changeForm(t, secretary, `${meeting}/minutes/edit`, {closing: text})
-      await changeForm(t, secretary, `${meeting}/minutes/items/${item.slice(-26)}`, {discussion: text})
+      await changeForm(t, secretary, `${item}/discussion`, {discussion: text})
     }
     await post(`${meeting}/minutes/sending`)
     return {deps, reader: (members[2] as Member).client, author: secretary, pages: [`${meeting}/minutes`, item]}

@@ -74,8 +74,6 @@ export const meetingRouteAccess: Record<string, RouteAccess> = {
   'GET /meetings/:id/minutes/edit': keeps,
   'POST /meetings/:id/minutes/edit': keeps,
   'GET /meetings/:id/minutes/items/:item/extract': follows,
-  'GET /meetings/:id/minutes/items/:item': keeps,
-  'POST /meetings/:id/minutes/items/:item': keeps,
   'GET /meetings/:id/minutes/remarks': follows,
   'POST /meetings/:id/minutes/remarks': follows,
   'GET /meetings/:id/minutes/remarks/:remark/answer': keeps,
