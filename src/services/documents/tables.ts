@@ -28,7 +28,7 @@ export type IssuedDocumentTable = {
    * 1 if the document was issued before Mukda had an archive, and was reconstructed from the records as of its date.
    */
   afterwards: number
-  /** The view model as JSON, which is returned to API clients. */
+  /** The view model as JSON. Modules read from it what the issued document said. */
   model: string
   /** `sheet` is the document's HTML, from which the page and the Word file are made. `hash` is its SHA-256. */
   sheet: string

@@ -1,7 +1,7 @@
 import {canSome, type Deps, type EventTable, hasRole, type RecordKind, recordKinds} from '#core'
 import {notFound} from '#lib'
 import {listRoutes, refuseFiltersOnPage} from '#services/lists'
-import {type Ctx, type Routes, show, wantsJson} from '#web'
+import {type Ctx, type Routes, show} from '#web'
 import {getVisibleReason, listVisibleChanges, loadRecordNames, loadReferencedNames} from './changes.ts'
 import {removeWithheldFileNames} from './file-names.store.ts'
 import {parseBeforeCursor, parseTrailFilter, type TrailFilter, toEventFilter} from './filter.ts'
@@ -55,7 +55,7 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   const events = problems.length > 0 ? [] : found.slice(0, pageSize)
   const names = await loadEventRecordNames(deps, kinds, events, ctx)
   const storyInstants = deps.config.demo ? await readDemoEventTimes(deps.db, events) : null
-  const subjects = wantsJson(ctx) || problems.length > 0 ? readableSubjects(ctx, deps) : null
+  const subjects = problems.length > 0 ? readableSubjects(ctx, deps) : null
   const {accountId} = caller.actor
   const onFrom = found.length > pageSize ? (events.at(-1)?.id ?? null) : null
   return {

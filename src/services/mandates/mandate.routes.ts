@@ -6,7 +6,7 @@ import {listFileViews, storeFile} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {buildEnteredNumberWarnings, orderRegisterCode} from '#services/registers'
-import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor, wantsJson} from '#web'
+import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {loadDelegableMatters} from './delegable.ts'
 import {canRecordMandate, confirmMandate, endMandate, recordMandate} from './mandate.actions.ts'
@@ -17,7 +17,6 @@ import {
   listLikelyMandateHolders,
   listMandateUnitOptions,
   type MandateRow,
-  selectOpenAccountNames,
   visibleMandate,
   visibleMandates,
 } from './mandate.store.ts'
@@ -49,14 +48,9 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
       const options = units.map(({id, label}) => ({value: id, label}))
       const isOther = ({id}: {id: string}) => id !== ctx.state.caller.actor.accountId
       const accounts = (await listLikelyMandateHolders(deps.db)).filter(isOther)
-      // Only API clients get the full list of account ids. In the browser, the user enters a name.
-      const all = wantsJson(ctx) ? (await selectOpenAccountNames(deps.db).execute()).filter(isOther) : []
       return {
         unitId: {options},
-        accountId: {
-          suggestions: accounts.map(withAccountName),
-          options: all.map((each) => ({value: each.id, label: withAccountName(each)})),
-        },
+        accountId: {suggestions: accounts.map(withAccountName)},
         matters: {options: [...kinds].map(([value, {label}]) => ({value, label: t(label)}))},
         agencies: {options},
       }

@@ -90,7 +90,7 @@ export async function listMandateUnitOptions(db: Reader, day: string): Promise<M
     }))
 }
 
-export const selectOpenAccountNames = (db: Reader) =>
+const selectOpenAccountNames = (db: Reader) =>
   db.selectFrom('account').select(['id', 'name', 'accountName']).where('closedAt', 'is', null).orderBy('accountName')
 
 /** Lists the accounts likely to sign on another's behalf: post holders, and anyone who has had a mandate. */
@@ -106,14 +106,12 @@ export function listLikelyMandateHolders(db: Reader) {
 }
 
 /**
- * Looks up an open account by id, username, 'Name (username)' or a unique full name. `meant` is the account if exactly
+ * Looks up an open account by username, 'Name (username)' or a unique full name. `meant` is the account if exactly
  * identified. `found` lists up to ten accounts whose names contain the text.
  */
 export async function findAccountByText(db: Reader, text: string) {
   const key = /(?:^|\()([\w.-]+)\)?$/.exec(text)?.[1] ?? ''
-  const exact = await selectOpenAccountNames(db)
-    .where((where) => where.or({id: key, accountName: key.toLowerCase()}))
-    .executeTakeFirst()
+  const exact = await selectOpenAccountNames(db).where('accountName', '=', key.toLowerCase()).executeTakeFirst()
   if (exact) return {meant: exact, found: []}
   const found = await selectOpenAccountNames(db)
     .where(({ref}) => columnMatchesSearch(ref('name'), nameWithoutTitle(text)))

@@ -112,10 +112,9 @@ export function portalRoutes<S extends PortalSender, F extends Fields>(
  * requests costs little.
  */
 function respondTooManyRequests(ctx: Ctx, seconds: number): void {
-  const message = translatorFor(ctx)('door.turnedAway')
   ctx.status = 429
   ctx.set('Retry-After', String(seconds))
-  ctx.body = wantsJson(ctx) ? {error: {kind: 'too-many', message, fields: {}}} : message
+  ctx.body = translatorFor(ctx)('door.turnedAway')
 }
 
 type VisitHandlers<S extends PortalSender> = ReturnType<typeof createVisitHandlers<S>>

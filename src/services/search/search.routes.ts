@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
-import {invalid, refusalHttpStatus} from '#lib'
-import {type Ctx, parseQueryParams, type Routes, show, translatorFor, wantsJson} from '#web'
+import {refusalHttpStatus} from '#lib'
+import {type Ctx, parseQueryParams, type Routes, show, translatorFor} from '#web'
 import {zodErrorToFieldErrors} from '#web/fields'
 import {findHelpHits, findPagesMatchingQuery} from './pages.ts'
 import {parseSearchQuery} from './query.ts'
@@ -34,7 +34,6 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
     return
   }
   const problems = read.success ? [] : zodErrorToFieldErrors(read.error)
-  if (!read.success && wantsJson(ctx)) throw invalid(problems)
   const maxHits = read.data?.kind ? hitLimits.ofOneKind : hitLimits.ofEachKind
   const found = read.success ? await runSearch(ctx, deps, offered, read.data, maxHits) : null
   show(

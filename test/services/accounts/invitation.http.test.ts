@@ -50,12 +50,14 @@ async function register(t: ExecutionContext, {demo = false} = {}) {
   return {deps, client, province, office, treasury, head, clerk, plain, admin, hrOver, slips, opens, grants}
 }
 
+const malee = 'มาลี ใจดี'
+
 const names = (slips: Slip[]) => slips.map(({name}) => name.replace(/^นาย| ใจดี$/g, ''))
 
 test('one form creates accounts and invitation slips for an office and its groups, and assigns the head and contact roles', async (t) => {
   const {deps, client, province, office, head, clerk, admin, slips, grants} = await register(t)
   await createTestPerson(deps, {roles: ['governor'], unitId: province})
-  const form = {[`take-${office}`]: 'yes', [`head-${office}`]: head, [`contact-${office}`]: clerk}
+  const form = {[`take-${office}`]: 'yes', [`head-${office}`]: 'หัวหน้า ใจดี', [`contact-${office}`]: malee}
   const made = await slips(admin, {...form, contactRoles: ['auditee-contact']})
   t.deepEqual(names(made), ['มาลี', 'สมพร', 'หัวหน้า'])
   t.deepEqual([made[0]?.accountName, made[1]?.accountName], ['malee', 'user1'])
@@ -73,7 +75,6 @@ test('the invitation form suggests only the likely unit head, and looks up an en
   const namesake = await insertTestOfficial(deps, office, {firstName: 'มาลี', positionNumber: '77'})
   const page = await admin.getJson(path)
   t.notRegex((await admin.get(path)).text, /มาลี/)
-  t.true(JSON.stringify(page.json().items[0].contact.options).includes(namesake), 'programs get the ids')
   t.regex(page.json().items[0].count, /5\D+5/)
   const form = {
     [`take-${office}`]: 'yes',
@@ -99,21 +100,21 @@ test('inviting again keeps unused invitation slips valid, and selecting an offic
 })
 
 test('a missing selection, or an official from another office, is reported at its field', async (t) => {
-  const {office, treasury, clerk, admin} = await register(t)
+  const {office, treasury, admin} = await register(t)
   const fields = async (form: object) => Object.keys((await admin.postJson(path, form)).json().error.fields)
   t.deepEqual(await fields({}), ['all'])
-  t.deepEqual(await fields({all: 'yes', [`head-${treasury}`]: clerk, [`contact-${office}`]: clerk}), [
+  t.deepEqual(await fields({all: 'yes', [`head-${treasury}`]: malee, [`contact-${office}`]: malee}), [
     `head-${treasury}`,
     'contactRoles',
   ])
 })
 
 test('HR can invite only ordinary officials of its own units, and cannot assign roles', async (t) => {
-  const {deps, office, treasury, head, clerk, plain, hrOver, slips, grants} = await register(t)
+  const {deps, office, treasury, head, plain, hrOver, slips, grants} = await register(t)
   const hr = await hrOver(office)
   const {accountId} = await createTestPerson(deps, {officialId: plain, roles: ['auditee-contact'], unitId: office})
   await deps.db.updateTable('account').set({lastSignInAt: null}).where('id', '=', accountId).execute()
-  t.is((await hr.postJson(path, {all: 'yes', [`head-${office}`]: clerk})).status, 422)
+  t.is((await hr.postJson(path, {all: 'yes', [`head-${office}`]: malee})).status, 422)
   for (const id of [head, plain]) t.is((await hr.postJson(`${path}/${office}`, {ids: [id]})).status, 409)
   t.is((await hr.getJson(`${path}/${treasury}`)).status, 404)
   t.deepEqual(names(await slips(hr, {all: 'yes'})), ['มาลี'])
@@ -139,9 +140,9 @@ test('an invitation slip that HR printed stops working when its account gets a r
 })
 
 test('invitations are emailed to ordinary officials who have an email address, and everyone else gets a printed slip', async (t) => {
-  const {deps, office, treasury, clerk, admin, slips} = await register(t, {demo: true})
+  const {deps, office, treasury, admin, slips} = await register(t, {demo: true})
   t.deepEqual(names(await slips(admin, {[`take-${treasury}`]: 'yes', delivery: 'mail'})), [])
-  const form = {[`take-${office}`]: 'yes', [`contact-${office}`]: clerk, contactRoles: ['centre-contact']}
+  const form = {[`take-${office}`]: 'yes', [`contact-${office}`]: malee, contactRoles: ['centre-contact']}
   t.deepEqual(names(await slips(admin, {...form, delivery: 'mail'})), ['มาลี', 'สมพร', 'หัวหน้า'])
   const mails = await deps.db.selectFrom('mail').select('id').execute()
   t.is(mails.length, 1)

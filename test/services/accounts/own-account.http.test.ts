@@ -119,14 +119,6 @@ test('a user can list their sessions, and end one or all of them', async (t) => 
   t.is((await there.client.as(other.cookie).getJson('/')).status, 200)
 })
 
-test('an API client that ends all sessions receives the sign-in URL', async (t) => {
-  const {deps, client} = await setUpAccountsOffice(t)
-  const malee = client.as((await createPasswordAccount(deps, 'malee')).cookie)
-  const answer = await malee.postJson('/account/sessions/removal')
-  t.is(answer.status, 200)
-  t.deepEqual(answer.json(), {location: '/sign-in'})
-})
-
 test('a session expires after two idle hours, and twelve hours after sign-in even if in constant use', async (t) => {
   const {deps, client, clock} = await setUpAccountsOffice(t)
   const idle = client.as((await createPasswordAccount(deps, 'malee')).cookie)

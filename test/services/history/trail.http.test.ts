@@ -126,17 +126,11 @@ test('the administrator sees trail events for settings, but none for the departm
   t.true(event.facts.some((fact: {label: string}) => fact.label === 'ที่อยู่เครือข่าย (IP)'))
 })
 
-test('the filter form is loaded separately, but is included in JSON responses and when a filter value is invalid', async (t) => {
+test('the filter form is loaded separately, but is included when a filter value is invalid', async (t) => {
   const {client} = await open(t)
   const {text} = await client.get('/trail?from=2027-01-05')
   t.regex(text, /href="\/trail\/filters\?from/)
   t.notRegex(text, /name="type"/)
   t.regex((await client.get('/trail/filters?from=2027-01-05')).text, /name="type".*name="from"[^>]*value="5\/1\/2570"/s)
   t.regex((await client.get('/trail?from=never')).text, /name="from"[^>]*value="never"/)
-  t.like((await client.getJson('/trail')).json().filters.fields, [
-    {name: 'subject'},
-    {name: 'type'},
-    {name: 'from'},
-    {name: 'to'},
-  ])
 })

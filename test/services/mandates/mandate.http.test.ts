@@ -81,10 +81,6 @@ test('a delegate can be entered by name, and the form suggests only other office
   const own = await suggested(office.governor)
   t.is((await suggested(await office.staff('front-office', 'หน้าห้อง'))).length, own.length + 1)
   t.notRegex(own.join(), /มานะ/)
-  t.regex(
-    JSON.stringify((await readApprovalPage(office.governor, '/mandates/new')).form.fields.accountId.options),
-    /มานะ/,
-  )
   const record = (accountId = '') => office.governor.client.post('/mandates', order(office, clerk, {accountId}))
   t.regex((await record('ใจดี')).text, /ในวงเล็บ: .*นายมานะ ใจดี/)
   t.regex((await record('ไม่มี ตัวตน')).text, /ไม่พบบัญชี/)

@@ -113,7 +113,6 @@ test('an invalid search shows all errors at their fields, and keeps the entered 
   t.is(page.status, 422)
   for (const name of ['q', 'kind', 'from', 'to']) t.true(page.text.includes(`id="f-${name}-error"`), name)
   t.true(page.text.includes('value="&lt;b&gt;"'))
-  t.is((await auditor.client.getJson(wrong)).json().error.kind, 'invalid')
   t.like(await auditor.client.get(wrong, {'hx-request': 'true'}), {status: 200, text: ''})
   t.is((await auditor.client.get(buildSearchUrl('a b c d e f g h i j k l mm'))).status, 422)
   t.is((await auditor.client.get(buildSearchUrl('ตรวจ', {from: '2/1/2570', to: '1/1/2570'}))).status, 422)

@@ -13,7 +13,6 @@ import {
   rowField,
   toRowSelection,
   validateRowSelection,
-  wantsJson,
 } from '#web'
 import {buildFieldError, optionalChoice} from '#web/fields'
 import {accountsCrumb} from '../account/account.page.ts'
@@ -59,21 +58,6 @@ const officeRows = (offices: readonly OfficeInviteeCounts[], withRoles: boolean)
       }
     },
   })
-
-/**
- * Lists each office's officials as options for its head and contact fields. API clients choose one of these ids,
- * whereas browser users type a name.
- */
-async function personOptions(inviter: InviterContext, offices: readonly OfficeInviteeCounts[]) {
-  const widgets = []
-  for (const {office} of offices) {
-    const people = await listInvitees(inviter, office)
-    const options = people.map(({id, name, post}) => ({value: id, label: post ? `${name} · ${post}` : name}))
-    for (const part of officeUsesUnitHeadRole(office) ? ['head', 'contact'] : ['contact'])
-      widgets.push([rowField(part, office.id), {options}] as const)
-  }
-  return Object.fromEntries(widgets)
-}
 
 const delivery = field.asRemovableField(field.radios(invitationDeliveryMethods, 'invitation.delivery', {help: true}))
 
@@ -124,9 +108,7 @@ async function resolveHeadsAndContacts(
   const problems: Problem[] = []
   for (const {at, name, office} of typed) {
     const namesakes = called.get(name) ?? []
-    const found = pluckIds(
-      await listInvitees(inviter, office, {ids: [...pluckIds(namesakes), /^\w{26}$/.test(name) ? name : '']}),
-    )
+    const found = namesakes.length > 0 ? pluckIds(await listInvitees(inviter, office, {ids: pluckIds(namesakes)})) : []
     const posts = namesakes
       .filter(({id}) => found.includes(id))
       .map(formatNameWithPosition)
@@ -185,7 +167,6 @@ export function invitationRoutes(router: Routes, deps: Deps): void {
       ...byMail(),
       ...(canGrantRoles(ctx) ? {} : {contactRoles: null, reason: null}),
     }),
-    widgets: (offices, _, ctx) => (wantsJson(ctx) && canGrantRoles(ctx) ? personOptions(inviter(ctx), offices) : {}),
     async suggest(offices, ctx) {
       const headed = canGrantRoles(ctx) ? offices.map(({office}) => office).filter(officeUsesUnitHeadRole) : []
       const heads = (await suggestOfficeHeads(inviter(ctx), headed)).map((head) => [

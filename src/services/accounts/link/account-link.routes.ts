@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {type Ctx, formGroup, type Routes, translatorFor, wantsJson} from '#web'
+import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {passwordFields} from '../account/account.fields.ts'
 import {addLanguageToPath, buildPublicFormView, validateSubmittedPassword} from '../form-page.ts'
 import {
@@ -35,12 +35,12 @@ export function passwordSetupLinkRoutes(router: Routes, deps: Deps): void {
 
 /**
  * Loads the password setup link for the token in the URL, and switches the page to the account owner's language. The
- * language is not switched if the request specifies `lang` or is an API submission.
+ * language is not switched if the request specifies `lang`.
  */
 async function loadLinkFromRequest(ctx: Ctx, deps: Deps) {
   const {token = ''} = ctx.params
   if (!passwordLinkTokenPattern.test(token)) throw unusablePasswordLinkRefusal()
   const link = await requireUsablePasswordLink(deps, token)
-  if (ctx.query.lang === undefined && !(ctx.method === 'POST' && wantsJson(ctx))) ctx.state.lang = link.lang
+  if (ctx.query.lang === undefined) ctx.state.lang = link.lang
   return link
 }

@@ -10,7 +10,6 @@ import {
   type Routes,
   redirectAfterChange,
   translatorFor,
-  wantsJson,
 } from '#web'
 import {requireSignedInAccount} from '../account/own-account.routes.ts'
 import {endOwnSession, signOutEverywhere} from '../sign-in/sign-in.actions.ts'
@@ -52,8 +51,7 @@ export function sessionRoutes(router: Routes, deps: Deps): void {
 /** Clears the session cookie and redirects to the sign-in page, after the current session has ended. */
 async function redirectAfterSignOut(ctx: Ctx, flash: Message): Promise<void> {
   clearSessionCookie(ctx)
-  if (wantsJson(ctx)) ctx.body = {location: '/sign-in'}
-  else await redirectAfterChange(ctx, '/sign-in', flash)
+  await redirectAfterChange(ctx, '/sign-in', flash)
 }
 
 async function sessionsPage(ctx: Ctx, deps: Deps) {

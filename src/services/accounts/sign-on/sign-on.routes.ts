@@ -12,7 +12,6 @@ import {
   redirectAfterChange,
   show,
   translatorFor,
-  wantsJson,
 } from '#web'
 import {buildRefusalNotice} from '../form-page.ts'
 import {readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
@@ -129,7 +128,6 @@ async function withFaultPage(ctx: Ctx, deps: Deps, to: string, act: () => Promis
     await act()
   } catch (error) {
     const refusal = toRefusal(ctx, deps, error)
-    if (wantsJson(ctx)) throw refusal
     const t = translatorFor(ctx)
     const page = {
       title: t('signOn.fault.title'),

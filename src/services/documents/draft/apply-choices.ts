@@ -9,25 +9,17 @@ import {pickDocumentSigner} from './chosen-signer.ts'
 import {type DocumentAddress, findDocumentDraft} from './draft.store.ts'
 import {replaceSignatureInModel, type SignatureBlock} from './signing.ts'
 
-async function loadEditedBody(
-  db: Reader,
-  {kind, subjectId}: DocumentAddress,
-  {wording, requestId, model}: BuiltDocument,
-) {
+async function loadEditedBody(db: Reader, {kind, subjectId}: DocumentAddress, {wording, requestId}: BuiltDocument) {
   if (!wording) return {}
   const [first] = await listDocumentEditions(db, kind, subjectId)
   const body = await loadBodyWithCustomWording(db, wording, subjectId, {requestId, firstEditionId: first?.id})
-  if (!body) return {}
-  // Some models repeat the opening and closing paragraphs outside `document` for API clients, so those copies are
-  // updated too.
-  return {
-    ...('opening' in model && {opening: body.opening}),
-    ...('closing' in model && {closing: body.closing}),
-    document: toDocumentView(body),
-  }
+  return body ? {document: toDocumentView(body)} : {}
 }
 
-/** The shared layout prints `letterChanges`. The model's own fields are updated for API clients. */
+/**
+ * The shared layout prints `letterChanges`. The model's own fields are updated too, because modules read the addressee
+ * from an archived model.
+ */
 async function loadEditedLetterFields(db: Reader, address: DocumentAddress, {model}: BuiltDocument) {
   const letters = (await findDocumentDraft(db, address))?.letters
   if (!letters) return {}
