@@ -125,7 +125,6 @@ async function seedSelfAssessment(deps: Deps, {year, ago, on, completedOn}: Self
     await scoreAllPractices(tx, id, ago)
     const version = (await assessmentById(tx.db, id))?.version ?? 1
     await concludeAssessment(tx, then, id, {
-      overall: null,
       verdict: text.selfAssessment.verdict,
       summary: summaryOf(false),
       recommendations: [],

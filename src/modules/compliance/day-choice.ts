@@ -1,6 +1,6 @@
-import {invalid, Refusal} from '#lib'
+import {Refusal} from '#lib'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, field, formModel, parseFields, parseQueryParams, translatorFor, wantsJson} from '#web'
+import {type Ctx, field, formModel, parseFields, parseQueryParams, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 
 export type DayRange = {name: string; label: string; usual: Day; first: Day; last: Day}
@@ -27,7 +27,6 @@ export function readDateQueryAndBuildForm(ctx: Ctx, range: DayRange) {
   const typed = parseQueryParams(ctx)[name] ?? ''
   const {day, problems} = readDay(typed, range)
   const isWrong = problems.length > 0
-  if (isWrong && wantsJson(ctx)) throw invalid(problems)
   const values = {[name]: isWrong ? typed : formatDay(day, ctx.state.lang, 'numeric')}
   const form = formModel(
     {fields: [{name, kind: 'date', label}], submission: null},

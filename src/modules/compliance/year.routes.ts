@@ -10,7 +10,7 @@ import {buildResultViewContext, type ResultViewContext} from './result-view.ts'
 import {buildStatementRuleTables, loadYearStatementSummary} from './statement/edition.page.ts'
 import {loadVisibleStatementFigures} from './statement/figures.ts'
 import {buildRuleReport, summariseStatementFigures} from './statement/rule-report.ts'
-import {type StatementFigures, statementColumns, sumByRuleGroup, sumStatementTotals} from './statement/statement.ts'
+import type {StatementFigures} from './statement/statement.ts'
 import {subtractRepeatedRounds} from './urgent-counts.store.ts'
 import {buildRecordLookupCondition} from './visible-results.store.ts'
 import {type ComplianceYearData, maxYearListRows, yearPage} from './year.page.ts'
@@ -50,24 +50,11 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-/**
- * Builds the view model of the year's compliance figures for the current user. The HTML page shows `summary` and
- * `ruleTables`. The totals grouped by each rule's authority (`lines`) are kept for API clients.
- */
-function ownFiguresModel(figures: StatementFigures, {lang, t}: ResultViewContext) {
-  const {total, olderOpen, olderPast} = sumStatementTotals(figures, t)
-  const byAuthority = sumByRuleGroup(figures, ({authority}) => t(`compliance.authority.${authority}`))
-  return {
-    summary: summariseStatementFigures(figures, lang),
-    ruleTables: buildStatementRuleTables(buildRuleReport(figures, {}, lang), t),
-    columns: statementColumns.map((name) => t(`statement.column.${name}`)),
-    lines: [...byAuthority, total].map((line) => ({
-      name: line.name,
-      cells: statementColumns.map((name) => ({label: t(`statement.column.${name}`), count: line[name]})),
-    })),
-    older: t('statement.older', {open: olderOpen.checked, past: olderPast.checked}),
-  }
-}
+/** Builds the view model of the year's compliance figures for the current user. */
+const ownFiguresModel = (figures: StatementFigures, {lang, t}: ResultViewContext) => ({
+  summary: summariseStatementFigures(figures, lang),
+  ruleTables: buildStatementRuleTables(buildRuleReport(figures, {}, lang), t),
+})
 
 /** Counts the results that the user may see as they stood at the end of a year, or as they stand now. */
 async function countYearResults(deps: Deps, ability: Ability, {asOf, source}: ComplianceYear) {

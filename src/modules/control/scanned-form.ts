@@ -11,7 +11,7 @@ import {
   showDocument,
 } from '#services/documents'
 import {listPaperEntries, type PaperRecordTable, parseScanIds} from '#services/from-paper'
-import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
+import {type Ctx, parseQueryParams, translatorFor} from '#web'
 import {assessmentSubject} from './control.ts'
 import {type ControlFormPage, controlPrintViewName, formatLongThaiDate, paperOnlyFormPlaceholder} from './sheet.ts'
 
@@ -32,8 +32,7 @@ const describePaper = ({paperNumber, doneOn, signer}: PaperRecordTable): string 
 
 /**
  * If the requested edition of a form was entered from a paper original, responds with an unsigned cover sheet that
- * links to the scans. JSON requests are not handled here, so API clients still get the document's stored data. The
- * caller must already have checked that the user may see the record.
+ * links to the scans. The caller must already have checked that the user may see the record.
  * @returns whether a response was sent
  */
 export async function showScanCoverSheetIfOnPaper(
@@ -43,7 +42,6 @@ export async function showScanCoverSheetIfOnPaper(
   {subject, id, drafting}: {subject: string; id: string; drafting: boolean},
 ): Promise<boolean> {
   const query = parseQueryParams(ctx)
-  if (query.as !== 'word' && wantsJson(ctx)) return false
   const editions = await listDocumentEditions(deps.db, name, id)
   const shown = editions.find(({edition}) => edition === Number(query.edition)) ?? (drafting ? null : editions.at(-1))
   if (!shown) return false

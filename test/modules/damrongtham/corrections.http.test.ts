@@ -115,7 +115,7 @@ test('withdrawing a notification removes it from every petitioner’s tracking p
 test('notes and visits can be withdrawn, but the petitioner’s additions cannot', async (t) => {
   const {matter: enter, officer, head, take, follow, deps, rowOf, post} = await office(t)
   const matter = await enter()
-  await take(matter, 'sorting', {end: 'ours', nature: 'complaint', topic: 'ถนน น้ำ และไฟฟ้า'})
+  await take(matter, 'sorting', {end: 'ours', named: ['nobody'], nature: 'complaint', topic: 'ถนน น้ำ และไฟฟ้า'})
   await take(matter, 'noting', {words: 'ของเรื่องอื่น'})
   const {visitor, reference} = await follow(matter.code)
   await visitor.postJson('/tell/follow/words', {reference, words: 'ยังไม่ซ่อม'})

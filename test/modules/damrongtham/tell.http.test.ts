@@ -80,7 +80,13 @@ test('a petition submitted twice by one person is merged and notified once, but 
 test('the words and name of a triaged petition give no code for its progress', async (t) => {
   const {send, follow, take} = await setUpCentreWithPortal(t)
   const first = await send(namedPetitionerInput)
-  await take(first, 'sorting', {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน', words: 'บันทึกภายใน'})
+  await take(first, 'sorting', {
+    end: 'ours',
+    named: ['nobody'],
+    nature: 'complaint',
+    topic: 'ที่ทำกิน',
+    words: 'บันทึกภายใน',
+  })
   const copy = await send(namedPetitionerInput)
   await take(first, 'telling', {what: 'progress', way: 'page', words: 'ช่างจะไปดูวันจันทร์'})
   t.is((await follow(first.code)).told.length, 1)
@@ -104,7 +110,13 @@ test('a petitioner sees why a matter was not solved and where to go, and can giv
   const matter = await send()
   const {visitor, reference} = matter
   const answer = () => visitor.postJson('/tell/follow/helped', {reference, helped: 'no', comment: 'น้ำยังไม่มา'})
-  await take(matter, 'sorting', {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน', words: 'บันทึกภายใน'})
+  await take(matter, 'sorting', {
+    end: 'ours',
+    named: ['nobody'],
+    nature: 'complaint',
+    topic: 'ที่ทำกิน',
+    words: 'บันทึกภายใน',
+  })
   t.is((await answer()).status, 409)
   await take(matter, 'closing', {outcome: 'not-solved', words: 'ฝายอยู่ในที่เอกชน', elsewhere: 'ศาลจังหวัด'}, head)
   const page = await follow(matter.code)

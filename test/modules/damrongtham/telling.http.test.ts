@@ -6,7 +6,7 @@ import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
 import {setUpCentreWithPortal} from '../../support/modules/damrongtham/petitions.ts'
 import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
 
-const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน'}
+const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน', named: ['nobody']}
 const ofOfficials = 'การใช้อำนาจของเจ้าหน้าที่รัฐ'
 const result = {what: 'result', way: 'phone', words: 'ซ่อมถนนแล้ว'}
 const nextOn = ({next}: {next: {name: string}[]}) => next.map(({name}) => name)

@@ -308,7 +308,6 @@ test('a year’s page runs as many queries for 500 items as for two, and pages t
   const codesOn = async (query: string) => (await hr.get(large.address + query)).text.match(/(?<=">ข้อ)\d+(?= [^–])/g)
   const from = (start: number) => Array.from({length: 50}, (_, at) => String(start + at))
   t.deepEqual([await codesOn(''), await codesOn('?part=10'), await codesOn('?part=x')], [from(0), from(450), from(0)])
-  t.is((await hr.getJson(large.address)).json().items.length, 500)
 })
 
 test('a waived item can be reopened and given another due date', async (t) => {

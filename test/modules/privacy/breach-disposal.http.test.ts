@@ -8,7 +8,7 @@ import {onceOf} from '../../support/database.ts'
 import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
 import {provinceName, runJobsOrFail, setUpAppraisalOffice} from '../../support/modules/performance/appraisals.ts'
 import {createRecordDisposalActions, privacyRootPath} from '../../support/modules/privacy/disposals.ts'
-import {dataBreachesUrl} from '../../support/modules/privacy/privacy.ts'
+import {dataBreachesUrl, readBreachVersion} from '../../support/modules/privacy/privacy.ts'
 import {findColumnsMatching, findRowsContaining, tablesOfMatchingRows} from '../../support/modules/privacy/remains.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {createTestPerson} from '../../support/people.ts'
@@ -42,15 +42,21 @@ async function office(t: ExecutionContext) {
     on: (today: string) => Object.assign(deps.clock, {today: () => today}),
     offered: () => steps.offered(dpo, 'data-breach'),
     record: (fields: Record<string, string>) => postAcceptedForm(t, dpo, `${dataBreachesUrl}/new`, fields),
-    notify: (path: string, word: string) =>
+    notify: async (path: string, word: string) =>
       postAcceptedForm(t, dpo, `${path}/notice`, {
+        version: await readBreachVersion(dpo, path),
         notifiedOn: '9/1/2570',
         notifiedTime: '9.00',
         letter: word,
         lateReason: word,
       }),
-    tell: (path: string, word: string) =>
-      postAcceptedForm(t, dpo, `${path}/telling`, {toldOn: '15/1/2570', toldHow: word, remedy: word}),
+    tell: async (path: string, word: string) =>
+      postAcceptedForm(t, dpo, `${path}/telling`, {
+        version: await readBreachVersion(dpo, path),
+        toldOn: '15/1/2570',
+        toldHow: word,
+        remedy: word,
+      }),
   }
 }
 
@@ -60,7 +66,11 @@ test('destroying a data breach removes its notices, evidence and rule results, b
     const path = await record(factsWith(word))
     await runJobsOrFail(t, deps)
     await notify(path, word)
-    await postAcceptedForm(t, dpo, `${path}/supplement`, {lastSentOn: '10/1/2570', letter: word})
+    await postAcceptedForm(t, dpo, `${path}/supplement`, {
+      version: await readBreachVersion(dpo, path),
+      lastSentOn: '10/1/2570',
+      letter: word,
+    })
     await tell(path, word)
     const file = {field: 'files', name: `${word}.png`, bytes: sampleFileBytes.png}
     t.is((await hr.upload(`${path}/attach`, {}, file)).status, 303)
@@ -120,7 +130,7 @@ test('a breach’s retention period counts from its last change, and only once n
   t.deepEqual(await offered(), [idOf(harmless)])
   await tell(address, 'ข')
   writtenOn(runOut)
-  await postAcceptedForm(t, dpo, `${harmless}/facts`, factsWith('ค', 'none'))
+  await postAcceptedForm(t, dpo, `${harmless}/facts`, {...factsWith('ค', 'none'), version: '1'})
   t.deepEqual(await offered(), [idOf(address)])
   await hold(dpo, 'person', {person: 'บัว ใจดี'})
   t.deepEqual(await offered(), [])

@@ -10,6 +10,7 @@ import {
   dataBreachesUrl,
   extractMainHtml,
   locationHeader,
+  readBreachVersion,
   setUpDataProtectionOffice,
 } from '../../support/modules/privacy/privacy.ts'
 import {submitWithReason} from '../../support/pages/retype.ts'
@@ -25,6 +26,9 @@ const whole = {
   effects: 'อาจถูกแอบอ้าง',
   measures: 'เรียกคืนแล้ว',
 }
+
+const send = async (who: Client, path: string, form: string, fields: object) =>
+  who.postJson(`${path}/${form}`, {version: await readBreachVersion(who, path), ...fields})
 
 test('the 72-hour deadline for reporting a data breach ends three days later at the same Bangkok time', (t) => {
   const holds = fc.property(fc.integer({min: 0, max: 1_000_000}), (minutes) => {
@@ -54,28 +58,28 @@ test('a breach is reported in time with the known facts, then supplemented, and 
   t.is((await officer.get(path)).status, 404)
   t.is((await head.postJson(`${path}/facts`, whole)).status, 403)
 
-  t.is((await guardian.postJson(`${path}/notice`, {notifiedOn: '7/1/2570', notifiedTime: '14.30'})).status, 200)
-  t.is((await guardian.postJson(`${path}/notice`, {notifiedOn: '5/1/2570', notifiedTime: '14.30'})).status, 409)
+  t.is((await send(guardian, path, 'notice', {notifiedOn: '7/1/2570', notifiedTime: '14.30'})).status, 200)
+  t.is((await send(guardian, path, 'notice', {notifiedOn: '5/1/2570', notifiedTime: '14.30'})).status, 409)
   t.is(await outcome(), 'breached')
   const {ways} = (await guardian.getJson(path)).json()
   t.deepEqual(
     ways.flatMap(({next, href}: {next: boolean; href: string}) => (next ? href : [])),
     [`${path}/telling`, `${path}/facts`],
   )
-  t.is((await guardian.postJson(`${path}/facts`, {...whole, version: 1})).status, 409)
-  const changed = await guardian.postJson(`${path}/facts`, {...whole, risk: 'high', knownOn: '6/1/2570', version: 2})
+  t.is((await send(guardian, path, 'facts', {...whole, version: 1})).status, 409)
+  const changed = await send(guardian, path, 'facts', {...whole, risk: 'high', knownOn: '6/1/2570', version: 2})
   t.is(changed.json().cards[0].facts[0].value, '4 ม.ค. 2570 14:30 น.')
   t.regex(changed.json().callout.items[0].text, /ครบแล้ว โปรดส่งหนังสือแจ้งเพิ่มเติม/)
   const first = extractMainHtml(await guardian.get(`${path}/papers/notice`))
   t.notRegex(first, /เรียกคืนแล้ว|ตามที่จังหวัดได้แจ้ง/)
-  await guardian.postJson(`${path}/supplement`, {lastSentOn: '9/1/2570'})
+  await send(guardian, path, 'supplement', {lastSentOn: '9/1/2570'})
   t.regex(
     extractMainHtml(await guardian.get(`${path}/papers/notice`)),
     /\(เพิ่มเติม\).*ตามที่จังหวัดได้แจ้ง.*7 มกราคม พ\.ศ\. 2570 เวลา 14\.30.*1\. .*18 คน.*2\. .*โทร 042.*3\. .*แอบอ้าง.*4\. .*เรียกคืนแล้ว/s,
   )
   t.is(extractMainHtml(await guardian.get(`${path}/papers/notice?edition=1`)), first)
   t.is(await outcome(), 'breached')
-  await guardian.postJson(`${path}/telling`, {toldOn: '9/1/2570', toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี'})
+  await send(guardian, path, 'telling', {toldOn: '9/1/2570', toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี'})
   t.regex(extractMainHtml(await guardian.get(`${path}/papers/telling`)), /เฝ้าระวังบัญชี/)
   t.is(await outcome(), 'breached', 'the supplement and the telling stay late')
   t.notRegex((await guardian.get('/')).text, new RegExp(path))
@@ -91,15 +95,15 @@ test('a breach notice that is one minute late requires a reason, which is printe
   const {guardian} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, whole))
   t.regex((await guardian.get(path)).text, /ต้องไม่เกินวันที่ 19 ม\.ค\. 2570/)
-  await guardian.postJson(`${path}/facts`, {...whole, lateReason: 'รอผลตรวจ'})
+  await send(guardian, path, 'facts', {...whole, lateReason: 'รอผลตรวจ'})
   t.regex(extractMainHtml(await guardian.get(`${path}/papers/notice`)), /รอผลตรวจ/, 'the draft that is signed has them')
   const late = {notifiedOn: '7/1/2570', notifiedTime: '14.31'}
-  t.deepEqual(listInvalidFields(await guardian.postJson(`${path}/notice`, late)), ['lateReason'])
+  t.deepEqual(listInvalidFields(await send(guardian, path, 'notice', late)), ['lateReason'])
   t.deepEqual(
-    listInvalidFields(await guardian.postJson(`${path}/notice`, {notifiedOn: '4/1/2570', notifiedTime: '14.29'})),
+    listInvalidFields(await send(guardian, path, 'notice', {notifiedOn: '4/1/2570', notifiedTime: '14.29'})),
     ['notifiedTime'],
   )
-  await guardian.postJson(`${path}/notice`, {...late, lateReason: 'ไฟฟ้าดับ'})
+  await send(guardian, path, 'notice', {...late, lateReason: 'ไฟฟ้าดับ'})
   t.regex(extractMainHtml(await guardian.get(`${path}/papers/notice`)), /5\. เหตุจำเป็น.*ไฟฟ้าดับ/s)
 })
 
@@ -157,9 +161,9 @@ test('every supplementary data breach notice cites the number and date of the fi
   const {guardian} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, {...known, risk: 'high'}))
   const printed = async (query = '') => extractMainHtml(await guardian.get(`${path}/papers/notice${query}`))
-  await guardian.postJson(`${path}/notice`, {notifiedOn: '7/1/2570', notifiedTime: '9.00', letter: 'มห 0017.5/21'})
+  await send(guardian, path, 'notice', {notifiedOn: '7/1/2570', notifiedTime: '9.00', letter: 'มห 0017.5/21'})
   t.notRegex(await printed(), /อ้างถึง/)
-  await guardian.postJson(`${path}/supplement`, {lastSentOn: '9/1/2570', letter: 'มห 0017.5/34'})
+  await send(guardian, path, 'supplement', {lastSentOn: '9/1/2570', letter: 'มห 0017.5/34'})
   for (const query of ['', '?draft=supplement'])
     t.regex(await printed(query), /อ้างถึง.*หนังสือจังหวัดมุกดาหาร ที่ มห 0017\.5\/21 ลงวันที่ 7 มกราคม 2570/)
 })

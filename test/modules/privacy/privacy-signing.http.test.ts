@@ -4,6 +4,7 @@ import {
   dataBreachesUrl,
   dataRequestsUrl,
   locationHeader,
+  readBreachVersion,
   setUpDataProtectionOffice,
 } from '../../support/modules/privacy/privacy.ts'
 import {deputyName, deputySignature, insertDeputyWithMandates} from '../../support/services/deputy.ts'
@@ -19,7 +20,12 @@ async function recordBreach(t: ExecutionContext) {
   const breach = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, known))
   const print = async (path: string) => (await fetchPrintedDocumentText(guardian, path)).replace(/\s+/g, ' ')
   const send = async (step: string, fields: Record<string, string>, status = 303) =>
-    t.is((await guardian.post(`${breach}/${step}`, fields)).status, status, step)
+    t.is(
+      (await guardian.post(`${breach}/${step}`, {...fields, version: await readBreachVersion(guardian, breach)}))
+        .status,
+      status,
+      step,
+    )
   return {...office, breach, print, send}
 }
 

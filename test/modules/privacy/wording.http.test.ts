@@ -6,6 +6,7 @@ import {
   dataBreachesUrl,
   dataRequestsUrl,
   locationHeader,
+  readBreachVersion,
   setUpDataProtectionOffice,
 } from '../../support/modules/privacy/privacy.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
@@ -24,12 +25,22 @@ test('the text of a data request’s answer and of data breach letters can be ed
   const sendings = {notice: {notifiedOn: '14/1/2570', notifiedTime: '9.00'}, supplement: {lastSentOn: '15/1/2570'}}
   for (const [step, fields] of Object.entries(sendings)) {
     await addSentence(`${breach}/${step}`)
-    t.is((await guardian.upload(`${breach}/${step}`, fields, buildNamedPdfUpload('signed.pdf', 'scan'))).status, 303)
+    const version = await readBreachVersion(guardian, breach)
+    t.is(
+      (await guardian.upload(`${breach}/${step}`, {...fields, version}, buildNamedPdfUpload('signed.pdf', 'scan')))
+        .status,
+      303,
+    )
     t.true((await fetchPrintedDocumentText(guardian, print)).includes(addedLetterSentence), step)
     t.regex((await guardian.get(`${print}?as=scan`)).text, /^%PDF/)
   }
   t.regex(await fetchPrintedDocumentText(guardian, `${print}?draft=supplement`), /\(เพิ่มเติม\)/)
-  await guardian.postJson(`${breach}/telling`, {toldOn: '15/1/2570', toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี'})
+  await guardian.postJson(`${breach}/telling`, {
+    version: await readBreachVersion(guardian, breach),
+    toldOn: '15/1/2570',
+    toldHow: 'หนังสือ',
+    remedy: 'เฝ้าระวังบัญชี',
+  })
   await rewordAndNumber(`${breach}/papers/telling`)
 })
 

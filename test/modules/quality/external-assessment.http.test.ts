@@ -108,10 +108,10 @@ test('when assessors work on paper, the chief auditor enters their scores and th
   await postAndAssertAccepted(t, chief, `${assessment}/start`)
   t.is((await auditor.client.get(`${assessment}/scores`)).status, 403)
   await submitAllPracticeScores(t, chief, assessment, '5')
-  const typed = {summary: 'ดีเยี่ยม', version: '2'}
+  const typed = {verdict: 'ดีเยี่ยม', summary: 'ดีเยี่ยม', version: '2'}
   t.is((await chief.client.post(`${assessment}/conclusion`, {...typed, completedOn: '16/1/2570'})).status, 422)
   await postAndAssertAccepted(t, chief, `${assessment}/conclusion`, {...typed, completedOn: '20/12/2569'})
-  t.like(await readPageJson(chief, assessment), {result: {band: null}, actions: []})
+  t.like(await readPageJson(chief, assessment), {result: {band: 'ดีเยี่ยม'}, actions: []})
 })
 
 test('a past assessment is entered from paper with the date it was reported to the governor, but a current one cannot be', async (t) => {
@@ -120,7 +120,13 @@ test('a past assessment is entered from paper with the date it was reported to t
   const assessment = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput(of))
   await submitAllPracticeScores(t, chief, assessment, '4')
   const {form} = await readPageJson(chief, `${assessment}/conclusion`)
-  const typed = {summary: 'ดี', completedOn: '30/6/2565', improvementPlanOn: '1/8/2565', version: String(form.version)}
+  const typed = {
+    verdict: 'ดี',
+    summary: 'ดี',
+    completedOn: '30/6/2565',
+    improvementPlanOn: '1/8/2565',
+    version: String(form.version),
+  }
   const wrong = await chief.client.post(`${assessment}/conclusion`, {...typed, reportedOn: '1/6/2565'})
   t.is(wrong.status, 422, 'before it was completed')
   await postAndAssertAccepted(t, chief, `${assessment}/conclusion`, {...typed, reportedOn: '2/8/2565'})

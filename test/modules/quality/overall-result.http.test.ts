@@ -14,11 +14,10 @@ test('a past assessment can be entered with only its overall result, counts as c
     externalAssessmentsUrl,
     externalAssessmentInput({year: '2567', dueOn: '30/6/2567'}),
   )
-  const overall = 'good'
   const conclude = async (path: string, more = {}) =>
     (
       await submitControlForm(chief, `${path}/conclusion`, {
-        overall,
+        verdict: 'ดี',
         summary: 'ตามรายงาน',
         completedOn: '30/6/2567',
         ...more,
@@ -32,7 +31,7 @@ test('a past assessment can be entered with only its overall result, counts as c
   )
   await postAndAssertAccepted(t, chief, `${running}/start`)
   t.is(await conclude(running), 409, 'this year’s needs its scores')
-  t.deepEqual([await conclude(earlier, {overall: ''}), await conclude(earlier, {overall: 'best'})], [409, 422])
+  t.is(await conclude(earlier, {verdict: ''}), 422)
   t.is(await conclude(earlier, {reportedOn: '15/7/2567'}), 303)
   const {text} = await chief.client.get(earlier)
   t.regex(text, /บันทึกเฉพาะผลโดยรวม/)

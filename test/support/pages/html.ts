@@ -73,3 +73,6 @@ export function markFirstOfEachNewElementType(html: string, seen: Set<string>): 
   })
   return {kinds, marked: html.slice(0, main) + marked}
 }
+
+/** Reads the hash of the previewed content that a form sends back, to show that the user saw what is now saved. */
+export const readPreviewHash = ({text}: {text: string}): string => /name="seen" value="([^"]*)"/.exec(text)?.[1] ?? ''

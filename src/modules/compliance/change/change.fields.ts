@@ -1,4 +1,3 @@
-import {z} from 'zod'
 import {type Rule, ruleAuthorities, ruleSeverities, type Subject} from '#core/rules'
 import {requiredScansField} from '#services/from-paper'
 import {arabicDigits} from '#thai'
@@ -103,14 +102,7 @@ export const buildParameterValueFields = (numbers: Record<string, number>) =>
       const label = `compliance.parameter.${key}`
       const typed = numberField(allowedParameterRange(key, numbers[key] ?? 0), {label})
       const choice = findApproverWidget(key)
-      const value = choice ? field.custom({...choice, label}, typed.schema) : typed
-      // A program that was written before the rule had this number does not send it, and the number then stays.
-      return {
-        value: field.withSchema(
-          value,
-          z.preprocess((sent) => sent ?? String(numbers[key]), value.schema),
-        ),
-      }
+      return {value: choice ? field.custom({...choice, label}, typed.schema) : typed}
     },
   })
 

@@ -30,7 +30,9 @@ export async function removedBreachesPage(deps: Deps, {ability, lang, t}: PageVi
     const isNamed = knownIds.has(row.id) && !(await isSecretResult(deps, row))
     return {
       ...line,
-      record: isNamed ? [...new Set([row.label, units.get(row.unitId ?? '') ?? row.label])].join(' · ') : line.record,
+      record: isNamed
+        ? [...new Set([row.label, units.get(row.unitId ?? '') ?? row.label])].join(' · ')
+        : t('statement.unnamed'),
       cause: row.changedByName ? t('statement.causeBy', {reason: line.cause, name: row.changedByName}) : line.cause,
     }
   })

@@ -99,8 +99,8 @@ export const readStatementFigures = createImmutableJsonReader(
 export type StatementRemedies = Record<string, {owner: string | null; remedy: string | null}>
 
 /**
- * The count columns that API clients and workbook users rely on, which must stay stable. `checked` is the total, and
- * each result is counted in exactly one of the other columns.
+ * The count columns of the statement's workbook and totals. `checked` is the total, and each result is counted in exactly
+ * one of the other columns.
  */
 export const statementColumns = ['checked', 'met', 'due', 'breached', 'missed', 'excepted', 'undecided'] as const
 
@@ -179,7 +179,6 @@ export function sumByRuleGroup(figures: StatementFigures, nameOf: (rule: Stateme
 
 /**
  * Builds the compliance statement's row for a breach that was found earlier but has since disappeared from the results.
- * `record` is only a placeholder, kept for compatibility with API clients.
  */
 export function buildRemovedBreachRow(
   {title, isPractice, cause, removedOn, againSince}: StatementRemovedBreach,
@@ -188,7 +187,6 @@ export function buildRemovedBreachRow(
   const t = translator(lang)
   return {
     rule: title[lang] + (isPractice ? ` · ${t('statement.column.missed')}` : ''),
-    record: t('statement.unnamed'),
     removedOn,
     countsAgain: Number(againSince !== null),
     cause: t(`statement.cause.${cause}`) + (againSince ? ` · ${t('statement.again', {day: againSince})}` : ''),

@@ -59,8 +59,8 @@ function requireOffered<Case>(step: Step<Case>, it: Case): void {
 
 /**
  * Performs a workflow step on a case that the caller has locked. The form input is validated again here, because what
- * is valid depends on the case's current state. The version check alone would not catch a change, since API clients may
- * omit the version.
+ * is valid depends on the case's current state. The version check alone would not catch a change, since the example province
+ * sends no version.
  * @param version the locked record's version, or 0 if there is no record yet
  * @throws Refusal conflict, invalid
  */

@@ -25,8 +25,8 @@ async function lockPeriod(tx: Tx, unitId: string, period: CentreReportPeriod): P
 }
 
 /**
- * The input for recording that a report was sent. `seen` is a fingerprint of the figures that the user saw on the form;
- * API clients may omit it. `version` is 0 if the report has not been sent before.
+ * The input for recording that a report was sent. `seen` is a fingerprint of the figures that the user saw on the form.
+ * `version` is 0 if the report has not been sent before.
  */
 type SendReportInput = {
   seen: string | null
@@ -61,7 +61,7 @@ export async function sendCentreReport(
   const earlier = await findSentCentreReport(tx.db, tx.ability, period)
   if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
   const counts = await countProvinceMatters(tx.db, unitId, period, tx.today)
-  if (input.seen && input.seen !== hashMatterCounts(counts)) throw conflict('centreReport.problem.changed')
+  if (input.seen !== hashMatterCounts(counts)) throw conflict('centreReport.problem.changed')
   const difference = await findOpeningBalanceMismatch(tx.db, unitId, {period, counts}, earlier)
   const openingDifference =
     difference && JSON.stringify({...difference, explanation: input.openingDifference ?? difference.explanation})

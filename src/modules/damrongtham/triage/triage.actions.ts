@@ -3,7 +3,7 @@ import {conflict, invalid} from '#lib'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {checkboxFlag, optionalChoice} from '#web/fields'
+import {optionalChoice} from '#web/fields'
 import {barPeopleInvolvedInMatter} from '../concern/concern.actions.ts'
 import {type InvolvedPeopleAnswer, peopleConcernedFields} from '../concern/concern.form.ts'
 import {matterActionDateField} from '../desk/matter-form.ts'
@@ -19,7 +19,6 @@ import {updateMatterTimelines, validateMatterActionDate} from '../report/timelin
 import {canTriageMatter} from './triage.ts'
 
 export const triageFields = {
-  asksConcern: field.hidden(checkboxFlag()),
   end: field.radios(['ours', 'advised', 'referred', 'hr'], 'sorting.end', {label: 'sorting.whose'}),
   ...peopleConcernedFields,
   topic: officeDefinedSelectField([]),
@@ -35,10 +34,7 @@ export const triageFields = {
   sortedOn: matterActionDateField('matter.field.sortedOn'),
 }
 export type TriageInput = Input<typeof triageFields>
-type TriageRequest = Omit<
-  VersionedInput<typeof triageFields>,
-  'asksConcern' | 'sortedOn' | keyof typeof peopleConcernedFields
-> & {
+type TriageRequest = Omit<VersionedInput<typeof triageFields>, 'sortedOn' | keyof typeof peopleConcernedFields> & {
   sortedOn?: Day | null
 }
 

@@ -78,10 +78,7 @@ export function triageRoutes(router: Routes, deps: Deps): void {
       }
     },
     version: ({version}) => version,
-    page: (matter, t) => ({
-      ...prefixIntroWithMatterTitle('sorting')(matter, t),
-      hidden: [{name: 'asksConcern', value: 'yes'}],
-    }),
+    page: prefixIntroWithMatterTitle('sorting'),
     check: async (input, matter) =>
       hasFormFieldParseFailure(input)
         ? [
@@ -108,9 +105,8 @@ export function triageRoutes(router: Routes, deps: Deps): void {
 const redirectAfterTriage = (end: string, {id}: MatterTable) => (end === 'hr' ? handoverPath : matterPath)(id)
 
 /**
- * Parses the triage form's question about which officials the matter concerns. The web form sends `asksConcern`, which
- * makes an answer mandatory unless one is already recorded. An API client that omits that field may leave the question
- * unanswered.
+ * Parses the triage form's question about which officials the matter concerns. An answer is mandatory unless one
+ * is already recorded.
  */
 async function readTriageConcern(
   db: Reader,
@@ -120,7 +116,7 @@ async function readTriageConcern(
 ): Promise<InvolvedPeopleAnswer> {
   const settledBars = (await listMatterAccessExclusions(db, matter.id)).filter(isConfirmedAccessExclusion)
   const concern = await parsePeopleConcernedForm({db, provinceId: matter.unitId, day}, input, settledBars)
-  if (concern.bars || !input.asksConcern || input.end === 'hr') return concern
+  if (concern.bars || input.end === 'hr') return concern
   const isAnswered = matter.concernAskedOn !== null || settledBars.length > 0
   return isAnswered
     ? {bars: [], problems: []}

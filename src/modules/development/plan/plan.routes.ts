@@ -132,7 +132,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${planRoute}/activities/:activity/follow-up`,
     load: withActivity,
     fields: act.activityProgressFields,
-    adapt(plan, {state: {caller, body}}) {
+    adapt(plan, {state: {caller}}) {
       const offered = can(caller.ability, 'settle', it.individualPlanSubject, plan)
         ? it.activityFollowUpStatuses
         : ['running']
@@ -143,8 +143,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
           field.radios(offered, 'individualPlan.progress'),
           act.activityProgressFields.progress.schema,
         ),
-        // The hours field is hidden for a course, but is still accepted from an API client that sends it.
-        ...(plan.activity.method === 'course' && !body.hours && {hours: null}),
+        ...(plan.activity.method === 'course' && {hours: null}),
       }
     },
     values: ({activity}) => ({...activity, progress: activity.progress === 'done' ? 'done' : 'running'}),

@@ -13,7 +13,6 @@ import {
   toDocumentView,
 } from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentAuthorGuard, type DocumentTemplate} from '#services/documents'
-import type {GeneratedReportBlock} from '#services/live-pages'
 import {duties, dutyById} from '../duty.store.ts'
 import {type DutyTable, dutyPath, dutySubject} from '../duty.ts'
 import {buildDutySheet} from '../evidence/live.ts'
@@ -32,22 +31,6 @@ const shippedWording = {
   report: `
     จังหวัดขอรายงานผลการดำเนินงานด้านจริยธรรม ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} ดังนี้
     {ผลการดำเนินงาน}`,
-}
-
-/** Converts document blocks to live-page blocks, one per heading. API clients read the report's JSON in that format. */
-function toPageBlocks(blocks: readonly DocumentBlock[]): GeneratedReportBlock[] {
-  const sections: GeneratedReportBlock[] = []
-  for (const block of blocks) {
-    const section = (block.kind !== 'heading' && sections.pop()) || {}
-    if (block.kind === 'heading') section.heading = block.text
-    if (block.kind === 'text') section.text = section.text ? `${section.text}\n${block.text}` : block.text
-    if (block.kind === 'table') {
-      const [head = [], ...rows] = [block.head, ...block.rows].map((row) => row.map(({text}) => text))
-      section.table = {head, rows}
-    }
-    sections.push(section)
-  }
-  return sections
 }
 
 async function buildContentBlocks(
@@ -120,7 +103,7 @@ const defineTemplate = (kind: EthicsDocumentKind): DocumentTemplate => ({
       back: dutyPath(id),
     }
     const model = {
-      ...(await buildDutySheet(deps, db, head, toPageBlocks(body.blocks))),
+      ...(await buildDutySheet(deps, db, head, [])),
       document: toDocumentView(body),
       ...(await loadYearlySignature(
         deps,

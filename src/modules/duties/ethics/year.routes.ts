@@ -129,11 +129,8 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     uncheckedIf: 'remove',
     values: ({row}) => row,
     version: ({row}) => row.version,
-    run(tx, {duty, row}, {remove, ...input}, {version, ctx}) {
-      // If an API client omits `plannedId`, the activity keeps its link to the planned activity.
-      const {plannedId} = ctx.state.body.plannedId === undefined ? row : input
-      return changeEthicsActivity(tx, duty.id, row.id, version, remove ? null : {...input, plannedId})
-    },
+    run: (tx, {duty, row}, {remove, ...input}, {version}) =>
+      changeEthicsActivity(tx, duty.id, row.id, version, remove ? null : input),
   })
   form('mistake', {
     ...ofYear('mistake', 'sending/withdrawal'),

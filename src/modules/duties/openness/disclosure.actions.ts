@@ -49,7 +49,7 @@ export const previewHashField = (shown: DisclosurePart[][]) => ({name: 'seen', v
  */
 type SelfCheckInput = {version: number | null; met: string[]}
 
-/** The hashes of the previewed content. API clients have no preview and omit `seen`. */
+/** The hashes of the previewed content. Only the example province, which has no preview, leaves out `seen`. */
 type PreviewHashInput = {seen?: string | null}
 
 async function lockPublishableItem(tx: Tx, id: string, version: number | null): Promise<DutyItemTable> {
@@ -108,7 +108,7 @@ export async function publishGeneratedDisclosurePages(
     (await dutyById(tx.db, item.dutyId)).fiscalYear,
   )
   if (content.length === 0) throw conflict('openness.problem.empty')
-  if (seen && !seen.split(' ').includes(hashContent(content))) throw conflict('openness.problem.unseen')
+  if (seen !== undefined && !seen?.split(' ').includes(hashContent(content))) throw conflict('openness.problem.unseen')
   for (const {name: page, fiscalYear} of content) await addDutyEvidence(tx, deps, id, {form: 'page', page, fiscalYear})
   await publishEdition(tx, item, {url: null, pages: content.map(({name}) => name), content}, met)
 }

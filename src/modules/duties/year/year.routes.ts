@@ -17,7 +17,6 @@ import {
   type Routes,
   show,
   translatorFor,
-  wantsJson,
   withdrawalForm,
 } from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
@@ -201,9 +200,9 @@ const droppedLast = (one: DutyItemSummary, other: DutyItemSummary) =>
 
 const itemsPerTab = 50
 
-/** Splits a long list of items into tabs, each labelled with its first and last code. JSON requests get all items. */
+/** Splits a long list of items into tabs, each labelled with its first and last code. */
 function paginateItems(ctx: Ctx, id: string, all: DutyItemSummary[]) {
-  if (all.length <= itemsPerTab || wantsJson(ctx)) return {shown: all, tabs: []}
+  if (all.length <= itemsPerTab) return {shown: all, tabs: []}
   const parts = Array.from({length: Math.ceil(all.length / itemsPerTab)}, (_, at) =>
     all.slice(at * itemsPerTab, (at + 1) * itemsPerTab),
   )

@@ -66,9 +66,6 @@ export function complaintRoutes(router: Routes, deps: Deps): void {
         if (isRepeated) flash = 'intake.said.repeated'
         return id === null ? complaintsPath : docketPath(id)
       })
-      // Refresh the permissions, because an API client gets the docket in this response and needs the new assignment to
-      // read it.
-      ctx.state.caller.ability = await deps.abilityOf(ctx.state.caller.actor)
       return {location, flash}
     },
     redirect: ({location}) => location,

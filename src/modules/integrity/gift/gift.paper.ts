@@ -17,7 +17,6 @@ import {
   type EditableDocument,
   loadBodyWithCustomWording,
   pickDocumentSigner,
-  toSignatureModel,
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {type Day, formatBaht, formatDay, isSameName} from '#thai'
@@ -101,10 +100,7 @@ export const editableGiftReport: EditableDocument = {
   },
 }
 
-/**
- * Builds the signature block printed under the decision on a gift. The shorter `decider` list remains for API clients,
- * which read its two lines by index.
- */
+/** Builds the signature block printed under the decision on a gift. */
 async function buildRulingSignature(deps: Deps, db: Reader, gift: GiftTable, addressee: string) {
   const {decidedByName: name, decidedOn: day, unitId} = gift
   if (!name || !day) {
@@ -112,8 +108,7 @@ async function buildRulingSignature(deps: Deps, db: Reader, gift: GiftTable, add
     const signer = signing
       ? await pickDocumentSigner(db, {kind: giftReportWordingKey, subjectId: gift.id}, signing)
       : {name: null, lines: [formatSignerNameLine(), addressee]}
-    const position = toSignatureModel(signer).signer
-    return {decider: [formatSignerNameLine(signer.name), position], deciderSignature: signer.lines}
+    return {deciderSignature: signer.lines}
   }
   const signers = await listDocumentSigners(deps, db, {
     offices: ['governor', 'deputy-governor'],
@@ -122,10 +117,7 @@ async function buildRulingSignature(deps: Deps, db: Reader, gift: GiftTable, add
     day,
   })
   const post = signers.find((signer) => signer.name && isSameName(signer.name, name))?.lines.slice(1) ?? []
-  return {
-    decider: [`(${name})`, formatLongThaiDate(day)],
-    deciderSignature: [`(${name})`, ...post, formatLongThaiDate(day)],
-  }
+  return {deciderSignature: [`(${name})`, ...post, formatLongThaiDate(day)]}
 }
 
 /** Builds the print model of a gift report, laid out like the regulation's form, with the ruling below it. */

@@ -32,15 +32,11 @@ const toDisciplinaryOrder = ({
 
 /**
  * Builds the form field for the cause of a suspension. New orders distinguish two criminal causes, `prosecuted` and
- * `suspected`. The combined value `criminal` is not offered for them, but is still accepted from API clients and stored
- * forms.
+ * `suspected`. A correction also offers the combined value `criminal`, which stored forms can hold.
  */
 function buildCauseQuestion(at: DocketStepContext): ask.StepQuestion<string> {
-  const offered = [...(isSeriousOffence(at) ? ['serious'] : []), 'prosecuted', 'suspected']
-  const accepted = ask.singleChoice(ask.translatedChoices('penalty.cause', [...offered, 'criminal']))
-  return at.isCorrection
-    ? accepted
-    : {...accepted, widget: ask.singleChoice(ask.translatedChoices('penalty.cause', offered)).widget}
+  const causes = [...(isSeriousOffence(at) ? ['serious'] : []), 'prosecuted', 'suspected']
+  return ask.singleChoice(ask.translatedChoices('penalty.cause', at.isCorrection ? [...causes, 'criminal'] : causes))
 }
 
 export const accusedSuspendedStep = defineStepKind({

@@ -88,14 +88,11 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     },
     ...saveButtonOptions,
   })
-  /**
-   * Adds optimistic locking to a form. An API client may omit the version, in which case the version that its input was
-   * validated against is used.
-   */
+  /** Adds optimistic locking to a form. */
   const versioned = <T>(action: (tx: Tx, deps: Deps, id: string, input: T, version: number) => Promise<void>) => ({
     version: (row: BreachTable) => row.version,
     run: (tx: Tx, row: BreachTable, input: T, {version}: FormSubmissionContext) =>
-      action(tx, deps, row.id, input, version || row.version),
+      action(tx, deps, row.id, input, version),
   })
 
   form('new', {

@@ -220,10 +220,8 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
           t(band ? 'assessment.wouldBe' : 'assessment.total', {percent: result.percent.toFixed(1), band: band ?? ''}),
       }
     },
-    check(input, row, ctx) {
-      // An older API client may omit the `verdict` field. The report then has no verdict.
-      const lacksVerdict =
-        !isSelfAssessment(row) && ctx.state.body.verdict !== undefined && !input.verdict && !input.overall
+    check(input, row) {
+      const lacksVerdict = !isSelfAssessment(row) && !input.verdict
       return [
         ...(lacksVerdict ? [buildFieldError('verdict', 'form.required')] : []),
         ...validateConclusionDates(input, clock.today()),

@@ -44,7 +44,6 @@ import {findExternalAssessmentKind} from './external-kind.ts'
 import {deleteScores, practiceScores, scoresOfAssessments} from './practice-score.store.ts'
 import {calculateAssessmentResult, findMissingPracticeScoreField, listEditionPractices} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
-import {findVerdictThaiLabel} from './verdict.ts'
 
 /**
  * Inserts an assessment.
@@ -208,7 +207,7 @@ export async function concludeAssessment(
   tx: Tx,
   deps: Deps,
   id: string,
-  {overall, verdict: typedVerdict, summary, recommendations, version, ...dates}: AssessmentConclusionInput,
+  {verdict, summary, recommendations, version, ...dates}: AssessmentConclusionInput,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
   if (!isOpenForScoring(row)) throw conflict('assessment.problem.notScoring')
@@ -216,9 +215,7 @@ export async function concludeAssessment(
   if (dates.reportedOn !== null && !isPriorYearAssessmentOnPaper(row, tx.today))
     throw invalidField('reportedOn', 'assessment.problem.toPropose')
   const rows = await scoresOfAssessments(tx.db, [id])
-  const isOverall = (typedVerdict ?? overall) !== null && acceptsOverallVerdict(row, rows, tx.today)
-  const verdict = typedVerdict ?? (isOverall ? findVerdictThaiLabel(row.edition, overall) : null)
-  if (isOverall && verdict === null) throw invalidField('overall', 'form.choiceUnknown')
+  const isOverall = verdict !== null && acceptsOverallVerdict(row, rows, tx.today)
   if (!isOverall) requireCompleteScores(row, rows)
   await saveRecommendationsFromScores(tx, row, rows)
   await saveRecommendationRows(tx, row, recommendations)

@@ -41,10 +41,9 @@ const paperDateField = (name: string) =>
 /**
  * The fields of the form that concludes a quality assessment. `completedOn` is the date on the assessors' report, and
  * defaults to today. `improvementPlanOn` and `reportedOn` are for steps already done on paper: making the improvement
- * plan and reporting to the governor. API clients can send the verdict as a code in `overall`.
+ * plan and reporting to the governor.
  */
 export const conclusionFields = {
-  overall: field.hidden(optionalText(60)),
   verdict: field.text(240, {help: true, optional: true}),
   summary: field.textarea(8000, {label: 'assessment.summary', rows: 8}),
   completedOn: field.asRemovableField(field.date({label: 'assessment.fact.completedOn'})),

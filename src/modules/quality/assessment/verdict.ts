@@ -3,10 +3,7 @@
 import {requireStandardsEdition} from '../standard/standard.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
-/**
- * The verdicts that older Mukda versions offered as choices, by code. Stored assessments and the form field `overall`
- * still use these codes.
- */
+/** The verdicts that older Mukda versions offered as choices, by the codes that stored assessments still hold. */
 const formerChoices = new Map(
   Object.entries({
     excellent: 'ดีเยี่ยม',
@@ -21,7 +18,7 @@ const formerChoices = new Map(
   }),
 )
 
-export const findVerdictThaiLabel = (editionId: string, name: string | null): string | null =>
+const findVerdictThaiLabel = (editionId: string, name: string | null): string | null =>
   requireStandardsEdition(editionId).scale.conclusion.bands.find((band) => band.name === name)?.th ??
   formerChoices.get(name ?? '') ??
   null

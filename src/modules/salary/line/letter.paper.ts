@@ -197,7 +197,6 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
     title: t('salaryRound.paper.letters', {round: roundName(round, t)}),
     crumbs: [],
     pay: isEmployeeRound(round) ? 'ค่าตอบแทน' : 'เงินเดือน',
-    grievanceDays: days,
     letters,
   }
 }

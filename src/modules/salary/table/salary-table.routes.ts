@@ -12,7 +12,6 @@ import {
   type Input,
   type Routes,
   rowField,
-  wantsJson,
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {requireSalaryProvince} from '../round/round.store.ts'
@@ -168,7 +167,7 @@ export function salaryTableRoutes(router: Routes, deps: Deps): void {
       return isFirst
     },
     // After saving the first table, the user returns to starting the first round, which is what led here.
-    redirect: (isFirst, _, ctx) => (isFirst && !wantsJson(ctx) ? roundPath('new') : salaryTablesPath),
+    redirect: (isFirst) => (isFirst ? roundPath('new') : salaryTablesPath),
     created: true,
   })
   form<SalaryScaleTable, typeof tableFields>('edit', {

@@ -41,5 +41,5 @@ test('the look-back page compares a past date’s results as stored at the time 
   t.deepEqual(await shown('', stranger), [])
   t.is((await stranger.post(path, {day: '2027-01-10'})).status, 403)
   t.is((await hr.post(path, {day: '2027-01-15'})).status, 422)
-  t.is((await hr.getJson(`${path}?day=2027-01-15`)).status, 422)
+  t.regex((await hr.get(`${path}?day=2027-01-15`)).text, /id="f-day-error"/)
 })

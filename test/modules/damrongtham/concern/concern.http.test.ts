@@ -89,7 +89,6 @@ test('until staff record whom a petition is about, it is hidden from everyone wh
 
   const plea = await enter({what: 'ขอให้ผู้ว่าฯ ช่วยซ่อมถนน'})
   t.regex((await officer.get(`${plea.address}/sorting`)).text, /value="governor"[^>]* checked/)
-  await take(plea, 'sorting', ours)
   t.deepEqual(await statuses(plea.address, governor), [404])
   await take(plea, 'sorting', {...ours, named: ['nobody']})
   t.deepEqual(await statuses(plea.address, governor), [200])
@@ -106,8 +105,8 @@ test('a petition is not shown as being about nobody before staff have recorded w
   const {unasked} = (await officer.getJson('/damrongtham')).json()
   t.is(unasked.count, 1)
   t.like((await officer.getJson(unasked.href)).json().items, {length: 1, 0: {id: open.id}})
-  t.deepEqual(await errors(post(open, 'sorting', {...ours, asksConcern: 'yes'})), ['named'])
-  await take(answered, 'sorting', {...ours, asksConcern: 'yes'})
+  t.deepEqual(await errors(post(open, 'sorting', ours)), ['named'])
+  await take(answered, 'sorting', ours)
   t.deepEqual(await errors(post(open, 'concern')), ['named'])
   const wrong = {...bribe, what: '', named: ['nobody', 'governor'], accused: 'ไม่มี คนนี้', headOf: 'x'}
   t.deepEqual((await errors(officer.postJson(entry, wrong))).sort(), ['accused', 'headOf', 'named', 'what'])
@@ -216,7 +215,7 @@ test('the centre’s own staff can be barred from a petition about them, as long
   await take(matter, 'sorting', ours)
   await take(matter, 'closing', {outcome: 'solved', words: 'คืนเงินแล้ว'})
   const other = await enter()
-  await take(other, 'sorting', ours)
+  await take(other, 'sorting', {...ours, named: ['nobody']})
   t.is((await post(other, 'closing', {outcome: 'solved', words: 'แล้ว'})).status, 403)
 })
 

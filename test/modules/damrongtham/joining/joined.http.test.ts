@@ -4,7 +4,7 @@ import {setUpPetitionPortals} from '../../../support/modules/damrongtham/petitio
 
 const kham = {petitionerKind: 'secret', name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045'}
 const bun = {petitionerKind: 'person', name: 'นายบุญมา แสงใส', what: 'นาของผมก็แห้ง'}
-const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน'}
+const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน', named: ['nobody']}
 const progress = (text: string) => ({what: 'progress', way: 'page', words: text})
 
 /** Sets up two neighbours with one matter each. The first matter has been triaged, after any second copy of it. */

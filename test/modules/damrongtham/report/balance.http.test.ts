@@ -13,10 +13,11 @@ import {
 } from '../../../support/modules/damrongtham/centre-corrections.ts'
 import {setUpConsumerDispute} from '../../../support/modules/damrongtham/duties.ts'
 import {setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
+import {readPreviewHash} from '../../../support/pages/html.ts'
 
 const reportPath = (month: string, end = '') => `/damrongtham/reports${end}?month=${month}`
 const handover = {category: 'duty', against: 'เจ้าหน้าที่'}
-const triage = {end: 'ours', nature: 'complaint', topic: 'หนี้สิน'}
+const triage = {end: 'ours', nature: 'complaint', topic: 'หนี้สิน', named: 'nobody'}
 
 async function setUpCentre(t: ExecutionContext) {
   const office = await setUpReferralOffice(t)
@@ -168,7 +169,8 @@ test('an opening balance that differs from the last reported closing balance get
   t.regex((await head.get(reportPath('2026-10', '/sending'))).text, /รับใหม่ จาก 3 เป็น 2/)
   await send('2026-10', {openingDifference: 'พิมพ์ผด'})
   await send('2026-10', {openingDifference: 'ถอนรายการซ้ำ'})
-  t.is((await postCorrectionJson(head, reportPath('2026-10', '/sending'))).status, 409)
+  const seen = readPreviewHash(await head.get(reportPath('2026-10', '/sending')))
+  t.is((await postCorrectionJson(head, reportPath('2026-10', '/sending'), {seen})).status, 409)
   const wording = /ต่างจากยอดคงเหลือ 3 เรื่อง.*เนื่องจากถอนรายการซ้ำ/
   for (const end of ['', '/print', '/memo', '/letter'])
     t.regex((await head.get(reportPath('2026-10', end))).text, wording)

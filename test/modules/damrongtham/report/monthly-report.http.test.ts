@@ -2,6 +2,7 @@ import test from 'ava'
 import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/modules/compliance/rule-outcome.ts'
 import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
+import {readPreviewHash} from '../../../support/pages/html.ts'
 import {setRecordsBeginDate} from '../../../support/services/live.ts'
 
 const rule = 'interior/monthly-report-sent'
@@ -18,7 +19,8 @@ test('a report is required for every month since record keeping began, and can b
   t.like(await readStoredRuleResult(deps, governor, rule), {status: 200, mend: undefined})
   t.like(await readStoredRuleResult(deps, contact, rule), {status: 404})
   await postAcceptedForm(t, officer, paper('2026-10'), sent)
-  await postAcceptedForm(t, officer, sending('2026-12'), {version: '0'})
+  const seen = readPreviewHash(await officer.get(sending('2026-12')))
+  await postAcceptedForm(t, officer, sending('2026-12'), {version: '0', seen})
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2027-01-15'), ['met', 'breached', 'breached', 'due'])
   t.is((await officer.getJson('/damrongtham/reports?month=owed')).json().period.month, '2026-11')
   await postAcceptedForm(t, officer, paper('2026-11'), {...sent, sentOn: '10/12/2569'})

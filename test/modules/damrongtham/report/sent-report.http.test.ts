@@ -3,7 +3,7 @@ import {formatCellAsText, readSheets} from '#lib/sheets'
 import type {Client} from '../../../support/app.ts'
 import {submitAndConfirm} from '../../../support/modules/damrongtham/centre-corrections.ts'
 import {setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
-import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {listHtmlValidationErrors, readPreviewHash} from '../../../support/pages/html.ts'
 import {setRecordsBeginDate} from '../../../support/services/live.ts'
 
 const december = (end = '') => `/damrongtham/reports${end}?month=2026-12`
@@ -92,7 +92,9 @@ test('only the centre can send a report, only for a completed period, and only w
   t.is((await officer.post(december('/sending'), seen)).status, 409)
   t.deepEqual(await deps.db.selectFrom('registerNumber').selectAll().execute(), [])
   await setRecordsBeginDate(deps, 'records.centre', '2025-10-01')
-  t.is((await officer.post('/damrongtham/reports/sending?year=2569', {})).status, 303)
+  const ofYear = '/damrongtham/reports/sending?year=2569'
+  t.is((await officer.post(ofYear, {})).status, 409, 'without the figures that were shown')
+  t.is((await officer.post(ofYear, {seen: readPreviewHash(await officer.get(ofYear))})).status, 303)
 })
 
 test('the list of changes since a report was sent reveals neither a petition that was handed over to HR nor its topic', async (t) => {

@@ -9,6 +9,7 @@ import {
   postDisclosureLink,
   publishReadyDisclosures,
 } from '../../../support/modules/duties/openness.ts'
+import {readPreviewHash} from '../../../support/pages/html.ts'
 
 const refusedAt = (answer: TestResponse) => Object.keys(answer.json().error?.fields ?? {})
 
@@ -19,7 +20,8 @@ async function opened(t: ExecutionContext, items?: object[]) {
   const {hr, deps, province} = office
   async function publish(code: string, met: string[] = []) {
     const {address: path, version} = await year.item(code)
-    return hr.postJson(`${path}/disclosure/pages`, {version, met})
+    const form = `${path}/disclosure/pages`
+    return hr.postJson(form, {version, met, seen: readPreviewHash(await hr.get(form))})
   }
   async function withdrawal(code: string): Promise<string> {
     const {otherWays} = (await hr.getJson((await year.item(code)).address)).json()
@@ -38,7 +40,12 @@ test('all ready items are published in one step, and anyone can read them', asyn
     giftReportPublishedOn: null,
   })
   t.is((await head.postJson(`${open.address}/publication`, {items: ['O1']})).status, 403)
-  t.is((await hr.postJson(`${open.address}/publication`, {items: ['O1', 'O23']})).status, 409, 'there is no plan yet')
+  const seen = readPreviewHash(await hr.get(`${open.address}/publication`))
+  t.is(
+    (await hr.postJson(`${open.address}/publication`, {items: ['O1', 'O23'], seen})).status,
+    409,
+    'there is no plan yet',
+  )
   t.is((await nobody.get('/open/2570/O1')).status, 404, 'all or none')
   t.regex((await hr.get(`${open.address}/publication`)).text, /ดูตัวอย่าง: O17/)
   await publishReadyDisclosures(hr, open.address, initiallyReadyItemCodes)
@@ -74,13 +81,12 @@ test('the public sees a stored snapshot until a new version replaces it at the s
 test('publishing gets a conflict if the content has changed since the preview', async (t) => {
   const {hr, nobody, open} = await opened(t)
   const {address: path, version} = await open.item('O23')
-  const seenIn = ({text}: TestResponse) => /name="seen" value="([^"]+)"/.exec(text)?.[1] ?? ''
   await addAntiCorruptionMeasure(hr)
   const forms = [`${path}/disclosure/pages`, `${open.address}/publication`]
   const send = (form: string, seen: string, items = ['O1', 'O23']) =>
     hr.post(form, {version: `${version}`, seen, items})
   for (const [at, form] of forms.entries()) {
-    const seen = seenIn(await hr.get(form))
+    const seen = readPreviewHash(await hr.get(form))
     await addAntiCorruptionMeasure(hr, {title: `มาตรการที่เพิ่ม ${at}`})
     const refused = await send(form, seen)
     t.is(refused.status, 409)
@@ -89,7 +95,7 @@ test('publishing gets a conflict if the content has changed since the preview', 
   }
   const all = `${open.address}/publication`
   const ready = (await hr.getJson(all)).json().ready.map(({code}: {code: string}) => code)
-  t.is((await send(all, seenIn(await hr.get(all)), ready)).status, 303)
+  t.is((await send(all, readPreviewHash(await hr.get(all)), ready)).status, 303)
   t.regex((await nobody.get('/open/2570/O23')).text, /มาตรการที่เพิ่ม 1/)
 })
 

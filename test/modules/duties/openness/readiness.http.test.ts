@@ -5,6 +5,7 @@ import {setUpYearlyDutiesOffice} from '../../../support/modules/duties/duties.ts
 import {publishReadyDisclosures} from '../../../support/modules/duties/openness.ts'
 import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {readPreviewHash} from '../../../support/pages/html.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
 async function readPublication(hr: Client, yearPath: string) {
@@ -33,7 +34,11 @@ test('of all generated pages, an office without records can publish only those t
     /\| 0/,
     'an empty register is not a staff of zero',
   )
-  const publishGifts = () => hr.postJson(`${address}/publication`, {items: [`${pages.indexOf('gift-report')}`]})
+  const publishGifts = async () =>
+    hr.postJson(`${address}/publication`, {
+      items: [`${pages.indexOf('gift-report')}`],
+      seen: readPreviewHash(await hr.get(`${address}/publication`)),
+    })
   t.is((await publishGifts()).status, 409)
   await setRecordsBeginDate(deps, 'records.gifts', '2025-10-01')
   t.is((await publishGifts()).status, 200)

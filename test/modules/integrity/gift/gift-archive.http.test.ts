@@ -14,10 +14,9 @@ async function reportedGift(t: ExecutionContext, by: 'head' | 'governor' = 'head
   return {...office, path, print: `${path}/print`}
 }
 
-test('the printed gift report shows the name and position of the person who ruled and the ruling’s date, and its JSON `decider` has the name and date', async (t) => {
+test('the printed gift report shows the name and position of the person who ruled and the ruling’s date', async (t) => {
   const {governor, path, print} = await reportedGift(t)
   await submitWithReason(governor, `${path}/decision`, {ruling: 'returned'})
-  t.deepEqual((await governor.getJson(print)).json().decider, [`(${governor.name})`, '15 มกราคม พ.ศ. 2570'])
   t.regex(await fetchPrintedDocumentText(governor, print), /เมืองมั่น\)\s+ผู้ว่าราชการจังหวัด\s+15 มกราคม/)
 })
 

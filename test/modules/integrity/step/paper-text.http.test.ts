@@ -71,22 +71,19 @@ once(
   },
 )
 
-once(
-  'a suspension order says either "prosecuted" or "suspected of a crime", and the API also accepts the older value that covers both',
-  async (t) => {
-    const {begun, colleague, officer} = await setUpDisciplinaryDecisionOffice(t)
-    for (const [cause, name, ground] of [
-      ['prosecuted', 'สมพร ดงหลวง', 'ถูกฟ้องคดีอาญา'],
-      ['suspected', 'สุชาติ หว้านใหญ่', 'ต้องหาว่ากระทำความผิดอาญา'],
-      ['criminal', 'อนันต์ หนองสูง', 'ถูกฟ้องคดีอาญาหรือต้องหาว่ากระทำความผิดอาญา'],
-    ] as const) {
-      const {id, take, paper} = await begun('serious', await colleague(name))
-      t.is((await officer.get(newStepPath(id, 'suspended'))).text.includes(`value="${cause}"`), cause !== 'criminal')
-      await take('suspended', {...suspensionInput, cause})
-      t.true((await paper()).includes(` ${ground} ในเรื่อง`), cause)
-    }
-  },
-)
+once('a suspension order says either "prosecuted" or "suspected of a crime"', async (t) => {
+  const {begun, colleague, officer} = await setUpDisciplinaryDecisionOffice(t)
+  for (const [cause, name, ground] of [
+    ['prosecuted', 'สมพร ดงหลวง', 'ถูกฟ้องคดีอาญา'],
+    ['suspected', 'สุชาติ หว้านใหญ่', 'ต้องหาว่ากระทำความผิดอาญา'],
+  ] as const) {
+    const {id, take, paper} = await begun('serious', await colleague(name))
+    const {text} = await officer.get(newStepPath(id, 'suspended'))
+    t.true(text.includes(`value="${cause}"`) && !text.includes('value="criminal"'))
+    await take('suspended', {...suspensionInput, cause})
+    t.true((await paper()).includes(` ${ground} ในเรื่อง`), cause)
+  }
+})
 
 once(
   'an expulsion order puts the name inside the Thai verb phrase, and an order submitted in the earlier wording can still be signed',

@@ -1,4 +1,5 @@
 import type {ExecutionContext} from 'ava'
+import {parseHtmlForms} from '../../../tools/compare/html.ts'
 import {setUpEngagementWithLedger} from './analysis.ts'
 
 /** 200 payments: one very large, one negative. */
@@ -44,12 +45,17 @@ export async function setUpWorkingPaperWithSampleTests(
   const path = sent.location ?? ''
   const sheet = () => read(auditor, path)
   const {items} = await sheet()
-  /** Submits test results for the sample. Each argument has the fields of one item, in order. */
-  const tick = (...rows: Record<string, string>[]) => {
+  /** Changes test results on the form as it is shown. Each argument has the fields of one item, in order. */
+  const tick = async (...rows: Record<string, string>[]) => {
     const named = rows.flatMap((row, at) =>
       Object.entries(row).map(([name, value]) => [`${name}-${items[at].number}`, value]),
     )
-    return send(`${path}/items`, Object.fromEntries(named))
+    const action = `${path}/items`
+    const form = parseHtmlForms((await auditor.client.get(action)).text, action).find((each) =>
+      each.action.startsWith(action),
+    )
+    const shown = (form?.fields ?? []).map(({name, value}) => [name, value])
+    return send(action, Object.fromEntries([...shown, ...named]))
   }
   return {...office, paper, path, send, draw, sheet, tick}
 }

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../../app.ts'
-import {unescapeTemplateHtml} from '../../pages/html.ts'
+import {readPreviewHash, unescapeTemplateHtml} from '../../pages/html.ts'
 
 export const centreCorrectionReason = 'พิมพ์ผิด'
 
@@ -29,6 +29,7 @@ export async function submitAndConfirm(
   t.is(status, 200, path)
   const sent = {
     version: /name="version" value="(\d+)"/.exec(text)?.[1] ?? '0',
+    seen: readPreviewHash({text}),
     reason: centreCorrectionReason,
     ...fields,
   }

@@ -1,4 +1,5 @@
 import type {Client} from '../../app.ts'
+import {readPreviewHash} from '../../pages/html.ts'
 import {sampleFileBytes} from '../../services/files.ts'
 
 /** The codes of the public disclosure items that a new province can publish without entering any further records. */
@@ -11,7 +12,11 @@ export const initiallyReadyItemCodes = ['O1', 'O16', 'O17']
 export async function publishReadyDisclosures(hr: Client, yearPath: string, codes?: string[]): Promise<string[]> {
   const {ready} = (await hr.getJson(`${yearPath}/publication`)).json() as {ready: {code: string}[]}
   const items = codes ?? ready.map(({code}) => code)
-  const answer = await hr.postJson(`${yearPath}/publication`, {items, checked: 'yes'})
+  const answer = await hr.postJson(`${yearPath}/publication`, {
+    items,
+    checked: 'yes',
+    seen: readPreviewHash(await hr.get(`${yearPath}/publication`)),
+  })
   if (answer.status !== 200) throw new Error(answer.text)
   return items
 }

@@ -1,7 +1,14 @@
 // Fixtures for data subject requests and data breaches that have a pending duty. Each return value can be passed to the
 // scenarios in test/sweeps/duties.
+
 import type {ExecutionContext} from 'ava'
-import {dataBreachesUrl, dataRequestsUrl, locationHeader, setUpDataProtectionOffice} from './privacy.ts'
+import {
+  dataBreachesUrl,
+  dataRequestsUrl,
+  locationHeader,
+  readBreachVersion,
+  setUpDataProtectionOffice,
+} from './privacy.ts'
 
 /** A request that was received on 4 January 2027. */
 export async function setUpPendingDataRequest(t: ExecutionContext, kind: 'see' | 'erase') {
@@ -23,7 +30,10 @@ export async function setUpPendingDataBreach(t: ExecutionContext, owes: 'notice'
   const facts = {...known, ...(owes !== 'supplement' && parts), ...(owes === 'telling' && {risk: 'high'})}
   const path = locationHeader(await owner.postJson(`${dataBreachesUrl}/new`, facts))
   const take = async (step: string, fields: object) =>
-    t.is((await owner.postJson(`${path}/${step}`, fields)).status, 200)
+    t.is(
+      (await owner.postJson(`${path}/${step}`, {...fields, version: await readBreachVersion(owner, path)})).status,
+      200,
+    )
   const stated = owes === 'supplement' && {isNoticeComplete: 'no'}
   if (owes !== 'notice') await take('notice', {notifiedOn: '2027-01-14', notifiedTime: '9.00', ...stated})
   if (owes === 'supplement') await take('facts', {...known, ...parts, ...stated})

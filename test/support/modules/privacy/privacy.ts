@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import type {TestResponse} from '../../app.ts'
+import type {Client, TestResponse} from '../../app.ts'
 import {createTestPerson} from '../../people.ts'
 import {setUpComplaintCaseOffice} from '../integrity/dockets.ts'
 
@@ -17,3 +17,7 @@ export async function setUpDataProtectionOffice(t: ExecutionContext) {
   const grant = (path: string) => guardian.postJson(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570'})
   return {...office, guardian, admin, grant}
 }
+
+/** Reads the version that the forms of a data breach send. */
+export const readBreachVersion = async (who: Client, path: string): Promise<string> =>
+  String((await who.getJson(`${path}/facts`)).json().form.version)

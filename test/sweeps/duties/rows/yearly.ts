@@ -228,7 +228,7 @@ export const rows: RuleTestCases = {
         const {owner, chief, assessment} = await runningAssessment(t)
         await submitAllPracticeScores(t, chief, assessment, '5', {'1000.1': ''})
         const {form} = await readPageJson(chief, `${assessment}/conclusion`)
-        const fields = {summary: 'ดี', completedOn: '2027-01-15', version: String(form.version)}
+        const fields = {verdict: 'ดี', summary: 'ดี', completedOn: '2027-01-15', version: String(form.version)}
         t.is((await owner.post(`${assessment}/conclusion`, fields)).status, 409)
         await submitAllPracticeScores(t, chief, assessment, '5')
         await submitAssessmentConclusion(t, chief, assessment)

@@ -122,7 +122,7 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     check: (input, {ledger}) => validateLedgerSample(input, ledger.rowCount ?? 0),
     async handle(data, input, {ctx}) {
       assertLedgerTestable(data)
-      const query = await buildSampleQuery(deps.db, data.ledger, input, 'side' in ctx.state.body)
+      const query = await buildSampleQuery(deps.db, data.ledger, input)
       return drawAndSaveLedgerSample(deps, getCallerWithSubmissionId(ctx), data.ledger, query)
     },
     redirect: (location) => location,

@@ -20,11 +20,10 @@ export async function buildSampleQuery(
   db: Reader,
   ledger: LedgerTable,
   input: SampleInput,
-  knowsSides: boolean,
 ): Promise<AnalysisQuery<SampleKind>> {
   const {kind, seed, bounds} = input
   const plan = toSamplingPlan(input)
-  const side = await resolveSampleSide(db, ledger, input, knowsSides)
+  const side = await resolveSampleSide(db, ledger, input)
   const measure = kind === 'random' ? 'attribute' : 'monetary'
   const size = input.size ?? calculatePlannedSampleSize(measure, plan, await countRows(db, ledger, kind, side))
   const strata = kind === 'strata' && {bounds: parseStratumBounds(bounds) ?? []}
@@ -34,20 +33,17 @@ export async function buildSampleQuery(
 /**
  * Decides whether to sample positive, negative or all amounts. The user's choice comes first. Otherwise, if an earlier
  * sample used the same random seed, that sample's choice is reused, so that the seed selects the same rows again.
+ * The default is positive amounts.
  */
 async function resolveSampleSide(
   db: Reader,
   ledger: LedgerTable,
   {kind, seed, side}: SampleInput,
-  knowsSides: boolean,
 ): Promise<AnalysisParameters['side']> {
   if (side) return side === 'all' ? undefined : side
   const stored = (await listLedgerResults(db, ledger.id)).map(parseAnalysisQuery)
   const first = stored.findLast((each) => each.kind === kind && each.parameters.seed === seed)
-  if (first) return first.parameters.side
-  // Samples are drawn from positive amounts by default. But API clients that never send the `side` field (positive or
-  // negative) expect a random sample to be drawn from all rows.
-  return kind === 'random' && !knowsSides ? undefined : 'positive'
+  return first ? first.parameters.side : 'positive'
 }
 
 async function countRows(

@@ -1,6 +1,6 @@
 // The form fields of a tick sheet: its setup (which checks are made) and the results for each sampled item.
 import type {Problem} from '#lib'
-import {buildTranslatedOptions, field, type Input, rowField} from '#web'
+import {buildTranslatedOptions, field, type Input} from '#web'
 import {buildFieldError, requiredLineList} from '#web/fields'
 import {samplingCriteriaFields} from './plan.fields.ts'
 import {samplingMeasures} from './statistics.ts'
@@ -88,16 +88,6 @@ export function buildSampleItemFormRows(
   const fieldsOf = (key: string) => buildSampleItemFields(sheet, byKey.get(key) ?? {place: 0, book: null})
   return field.rows({keys: [...byKey.keys()], fieldsOf})
 }
-
-/**
- * Keeps only the values whose fields are in the request body, so that a field omitted by an API client keeps its stored
- * value.
- */
-export const pickSubmittedValues = (rows: readonly {key: string}[], body: object) =>
-  rows.map(({key, ...values}) => ({
-    ...Object.fromEntries(Object.entries(values).filter(([name]) => rowField(name, key) in body)),
-    key,
-  }))
 
 /** Returns an item's recorded results, keyed by form field name. */
 export function getSampleItemFormValues(sheet: TickSheet, item: TickSheetItem): Record<string, string | number | null> {

@@ -35,7 +35,6 @@ import {
   buildSampleItemFormRows,
   getSampleItemFormValues,
   lacksBookValue,
-  pickSubmittedValues,
   tickSheetSetupFields,
   validateTickSheetSetup,
 } from './tick-sheet.fields.ts'
@@ -110,8 +109,8 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
         items: groupTickFieldsByItem(read, read.items, page.form, t),
       }
     },
-    run: async (tx, {ref}, {items}, {version, ctx}) =>
-      saveSampleItemResults(tx, await lockTickSheet(tx, ref, version), pickSubmittedValues(items, ctx.state.body)),
+    run: async (tx, {ref}, {items}, {version}) =>
+      saveSampleItemResults(tx, await lockTickSheet(tx, ref, version), items),
     redirect: (_, {path, next}) => (next ? `${path}/items?from=${next.place}` : path),
     flash: (changed) => ({key: 'sampling.saved', values: {changed}}),
   })

@@ -170,8 +170,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
   form('answer', {
     path: `${engagementRoute}/answer`,
     ...ofEngagement,
-    // API clients may send a longer text than the page's input allows.
-    fields: {answer: field.prose(20_000, {label: 'engagement.advice.answer', max: 8000, rows: 10})},
+    fields: {answer: field.prose(8000, {label: 'engagement.advice.answer', rows: 10})},
     run: (tx, {id}, input, {version}) => recordConsultingAdvice(tx, id, {...input, version}),
   })
 

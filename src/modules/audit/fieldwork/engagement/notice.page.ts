@@ -52,7 +52,6 @@ const defaultWording = `
 const section = (title: string, paragraphs: string[]) =>
   paragraphs.length === 0 ? [] : [headingBlock(title), ...paragraphs.map(textBlock)]
 
-/** Builds the parts of the notice that API clients also receive as separate fields. */
 const noticeParts = (
   engagement: EngagementRow,
   {small}: EngagementWithRelatedRecords,
@@ -131,9 +130,8 @@ export const auditNoticeLetter: DocumentTemplate = {
       date: notifiedOn && formatDay(notifiedOn, 'th', 'long'),
       subject: 'แจ้งการเข้าตรวจสอบ',
       to: await loadAuditeeAddressee(deps, db, engagement),
-      ...parts,
-      opening: document.opening,
-      closing: document.closing,
+      // `compareScheduledAndNotifiedDates` reads the period from the archived notice.
+      period,
       document: toDocumentView(document),
       responsibleUnit: names.unit,
       ...signing.model,

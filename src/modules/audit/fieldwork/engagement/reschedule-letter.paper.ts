@@ -14,6 +14,9 @@ import type {DistributionTable, EngagementTable} from './tables.ts'
 export const rescheduleLetterPath = (id: string): string => `${engagementPath(id)}/notice/new-days`
 export const rescheduleLetterKind = 'audit-new-days'
 
+/** The earliest notices have their opening paragraph outside `document`. */
+type ArchivedNotice = {period?: string | null; document?: {opening: string}; opening?: string}
+
 /**
  * Compares the currently scheduled audit dates with the dates that the agency was last told. Returns null if no audit
  * notice was issued. `periods` holds the dates announced by each rescheduling letter, keyed by the letter's entry in
@@ -21,16 +24,15 @@ export const rescheduleLetterKind = 'audit-new-days'
  */
 export async function compareScheduledAndNotifiedDates(db: Reader, engagement: EngagementTable, today: Day) {
   const {id, notifiedOn} = engagement
-  const notice =
-    notifiedOn &&
-    (await loadLastEditionModel<{opening: string; period?: string | null}>(db, auditNoticeLetter.name, id))
+  const notice = notifiedOn && (await loadLastEditionModel<ArchivedNotice>(db, auditNoticeLetter.name, id))
   if (!notice) return null
   const period = await formatAuditPeriod(db, engagement, today)
   const {periods} = (await loadLastEditionModel<{periods: Record<string, string>}>(db, rescheduleLetterKind, id)) ?? {}
   const last = periods && (await listDistributions(db, id)).findLast((entry) => entry.id in periods)
   // Check whether the audit dates differ from those in the archived notice. Notices from earlier Mukda releases have no
   // `period` property, so their opening paragraph is searched instead.
-  const isMoved = period !== null && !(notice.period ?? notice.opening).includes(period)
+  const isMoved =
+    period !== null && !(notice.period ?? notice.document?.opening ?? notice.opening ?? '').includes(period)
   const edition = last ? Object.keys(periods).indexOf(last.id) + 1 : null
   return {
     period,

@@ -162,9 +162,7 @@ async function scheduleAuditorDays(
     const own = (error.detail.warnings as SlotWarning[]).map((it) => ({...it, officialId}))
     warnings.push(...own)
     if (error.problems.some((problem) => problem.field !== 'accept')) throw error
-    // Programs may also accept a warning for a single auditor.
-    const isAccepted = ({kind}: SlotWarning) => accept.includes(kind) || accept.includes(`${officialId}.${kind}`)
-    if (!own.every(isAccepted)) throw invalidField('accept', 'stage.problem.warnings')
+    if (!own.every(({kind}) => accept.includes(kind))) throw invalidField('accept', 'stage.problem.warnings')
     await place(own)
   }
 }

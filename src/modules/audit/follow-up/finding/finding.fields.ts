@@ -1,6 +1,5 @@
 // The fields of a finding's draft, and those that other forms share with it.
 
-import {z} from 'zod'
 import type {Problem} from '#lib'
 import {field, type Input, type Option, type VersionedInput} from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema, optionalText, requiredText} from '#web/fields'
@@ -13,10 +12,9 @@ export const severityField = field.custom(
   requiredText(60),
 )
 
-/** The value is undefined if the field was not sent, so that a program written before the field erases no category. */
 export const findingCategoryField = field.custom(
   {kind: 'select', label: 'finding.field.category', optional: true},
-  z.undefined().or(optionalText(120)),
+  optionalText(120),
 )
 
 /**

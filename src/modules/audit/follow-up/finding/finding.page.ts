@@ -87,7 +87,6 @@ export function findingPage(read: FindingPageData, reader: PageViewerContext) {
       reference,
       title,
     })),
-    citesPapers: row.engagementId !== null,
     files: read.files.map((file) => ({
       ...file,
       removal:

@@ -152,7 +152,6 @@ export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: Pa
     foundation: inner && buildFoundationSection(read, inner, path, edits, t, lang),
     capacity: inner && capacityBars(read, t),
     items: items.map((item, at) => buildItemRow(item, at, read, path, edits, t)),
-    months: fiscalMonths.map((month) => t(`audit.month.${month}`)),
     totals: {
       personDays: items.reduce((sum, {personDays}) => sum + personDays, 0),
       budget: formatBaht(items.reduce((sum, {budget}) => sum + budget, 0)),

@@ -16,7 +16,6 @@ import {
   redirectAfterChange,
   show,
   translatorFor,
-  wantsJson,
 } from '#web'
 import {
   buildFieldError,
@@ -278,9 +277,9 @@ function changeRoutes(router: Routes, deps: Deps): void {
     page: async (slot, t) => ({callout: await followersNotice(deps, slot, t)}),
     model: async (_, {page, state}, ctx) => explainWarnings(await page(), state, translatorFor(ctx)),
     values: (slot) => slot,
-    // In the HTML form the end date starts empty, so that a user who enters only a new start date moves the slot
-    // without changing its length.
-    suggest: (_, ctx) => (wantsJson(ctx) ? null : {toDay: null}),
+    // The end date starts empty, so that a user who enters only a new start date moves the slot without changing
+    // its length.
+    suggest: () => ({toDay: null}),
     async check({toDay, ...input}, slot) {
       const end = toDay === null && input.fromDay ? await defaultEnd(deps, slot, input.fromDay) : toDay
       return validateSlotDays({...input, ...(end && {toDay: end})})

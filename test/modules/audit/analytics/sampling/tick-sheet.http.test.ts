@@ -50,8 +50,8 @@ test('a new sample draws from either positive or negative amounts, and an older 
   t.is((await read(auditor, earlier.again.href)).form.fields.side.value, 'all')
   t.regex((await auditor.client.get(earlier.again.href)).text, /<option value="all"/)
   t.notRegex((await auditor.client.get(`${address}/samples/new`)).text, /<option value="all"/)
-  t.is((await draw({kind: 'random', side: ''})).parameters.side, 'positive', 'as the page sends it')
-  t.false('side' in (await draw({kind: 'random', seed: '8'})).parameters, 'as a program sends it')
+  t.is((await draw({kind: 'random', side: ''})).parameters.side, 'positive')
+  t.false('side' in (await draw({kind: 'random', seed: '8', side: 'all'})).parameters)
   t.false('side' in (await draw({kind: 'random', seed: '8', side: ''})).parameters)
 })
 

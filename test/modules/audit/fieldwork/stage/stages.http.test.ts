@@ -83,15 +83,6 @@ test('scheduling warnings are accepted once for the whole team, and stay on the 
   t.deepEqual(await deps.db.selectFrom('engagementSlot').select(['personDays', 'reason']).execute(), [slot, slot])
 })
 
-test('a program can still accept a scheduling warning for each auditor', async (t) => {
-  const {chief, engagement, auditors} = await officeAt(t, 'planned')
-  const form = await open(chief, `${engagement}/preparation`)
-  const accept = auditors.map((id) => `${id}.outsideMonths`)
-  const october = {...prepared, fromDay: '4/10/2570', toDay: '6/10/2570', reason: 'ขอเลื่อน'}
-  t.deepEqual(wrongFields(await form.post({...october, accept: accept.slice(1)})), ['accept'])
-  t.is((await form.post({...october, accept})).status, 303)
-})
-
 test('an audit’s preparation form can be saved without notifying the agency, and submitted later with the saved dates and a different team lead', async (t) => {
   const office = await officeAt(t, 'planned')
   const {chief, auditor, engagement, deps} = office
@@ -102,7 +93,7 @@ test('an audit’s preparation form can be saved without notifying the agency, a
   await (await open(chief, `${engagement}/preparation`)).post({letter: 'มห 1', leadId: idOf(auditor)})
   t.is((await loadEngagementState(office)).state, 'notified')
   t.is((await deps.db.selectFrom('engagementSlot').select('id').execute()).length, 2)
-  t.regex((await readPageJson(chief, `${engagement}/notice/print`)).team[0], /สอง.*หัวหน้าคณะ/)
+  t.regex((await chief.client.get(`${engagement}/notice/print`)).text, /สอง[^<]*หัวหน้าคณะ/)
 })
 
 test('a notice with no audit dates or with past dates needs one extra confirmation', async (t) => {

@@ -14,7 +14,7 @@ const systems = 'ระบบสารสนเทศ'
 const categoryOf = async (who: Person, finding: string) =>
   (await readPageJson(who, finding)).facts.find(({label}: {label: string}) => label === 'หมวดข้อตรวจพบ')?.value
 
-test('a draft keeps its category when a request omits the field, and loses it when the field is empty', async (t) => {
+test('a draft’s category is chosen, changed and cleared on the form of the draft', async (t) => {
   const {auditor, agency, engagementId} = await setUpAuditInFieldwork(t)
   const add = `/audit/engagements/${engagementId}/findings`
   t.is((await auditor.client.post(add, findingInput(agency, {category: 'ไม่มีในรายการ'}))).status, 422)
@@ -24,7 +24,7 @@ test('a draft keeps its category when a request omits the field, and loses it wh
     await postAndAssertAccepted(t, auditor, finding, findingInput(agency, {...more, version}))
     return categoryOf(auditor, finding)
   }
-  t.is(await edit({title: 'ชื่อใหม่'}), finance)
+  t.is(await edit({title: 'ชื่อใหม่', category: finance}), finance)
   t.is((await auditor.client.post(`${finding}/category`, {category: systems, version: '2'})).status, 409)
   t.is(await edit({category: systems}), systems)
   t.is(await edit({category: ''}), undefined)
@@ -57,12 +57,10 @@ test('a category that the office has removed stays on its findings, in the filte
   const renamed = {value: 'การเงิน', reason: 'เปลี่ยนชื่อหมวด'}
   t.is((await administrator.post('/settings/audit.findingCategories', renamed)).status, 303)
   t.is((await auditor.client.post(`${list}/others`, input)).status, 422)
-  for (const more of [{title: 'ส่งหมวดเดิม', category: finance}, {title: 'ไม่ส่งหมวด'}] as Record<string, string>[]) {
-    const version = await readFormVersion(auditor, `${finding}/correction`)
-    const correction = externalFindingInput(agency, {...more, reason: 'พิมพ์ผิด', version})
-    await postAndAssertAccepted(t, auditor, `${finding}/correction`, correction)
-    t.is(await categoryOf(auditor, finding), finance)
-  }
+  const version = await readFormVersion(auditor, `${finding}/correction`)
+  const correction = externalFindingInput(agency, {title: 'ส่งหมวดเดิม', category: finance, reason: 'พิมพ์ผิด', version})
+  await postAndAssertAccepted(t, auditor, `${finding}/correction`, correction)
+  t.is(await categoryOf(auditor, finding), finance)
   t.true((await auditor.client.getJson(`${list}/filters`)).text.includes(finance))
   t.true((await downloadWorkbookAsCsv(auditor.client, `${list}/export.xlsx`)).text.trim().endsWith(finance))
 })

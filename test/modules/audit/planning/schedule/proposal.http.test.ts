@@ -203,7 +203,7 @@ test('audits of different agencies that share a title are named with their agenc
     what: at === 0 ? 'ตรวจสอบพัสดุ' : 'ตรวจสอบการเงิน',
   }))
   const {rows} = (await readPageJson(chief, scheduleProposal2571Path)).timeline
-  const names: string[] = rows[0].groups.map(({name}: {name: {text: string}}) => name.text)
+  const names: string[] = rows[0].groups.map(({name}: {name: string}) => name)
   t.is(new Set(names).size, 3)
   t.deepEqual(names.map((name) => name.replace(/ · .+/, ' · agency')).toSorted(), [
     'ตรวจสอบการเงิน · agency',

@@ -191,7 +191,6 @@ test('moving a scheduled period without entering an end date keeps its number of
   await place(head, november(1, 6, 3))
   const form = `/audit/schedule/slots/${(await slots())[0]!.id}/edit`
   t.regex((await chief.client.get(form)).text, /name="toDay" type="text" value=""/)
-  t.is((await readPageJson(chief, form)).form.fields.toDay.value, '6/11/2570', 'programs still read the stored date')
   await move({fromDay: '1/11/2570', toDay: '', personDays: '4'})
   t.deepEqual(await days(), ['01-06:4'], 'the end stays if the start stays')
   await move({fromDay: '10/11/2570', toDay: '', personDays: '4'})

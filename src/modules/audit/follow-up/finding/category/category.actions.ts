@@ -7,8 +7,7 @@ import type {FindingTable} from '../tables.ts'
 import {loadFindingCategories} from './category.store.ts'
 
 /**
- * Returns the category to store. A request without the field keeps the current category, and so may a form after the
- * office has removed that category from its list.
+ * Returns the category to store. A finding may keep its category after the office has removed it from its list.
  * @throws Refusal invalid
  */
 export async function resolveFindingCategory(
@@ -16,8 +15,8 @@ export async function resolveFindingCategory(
   chosen: string | null | undefined,
   current: Pick<FindingTable, 'category'> | null,
 ): Promise<string | null> {
-  if (chosen === undefined) return current?.category ?? null
-  if (chosen === null || chosen === current?.category) return chosen
+  if (!chosen) return null
+  if (chosen === current?.category) return chosen
   if ((await loadFindingCategories(tx.db, tx.today)).includes(chosen)) return chosen
   throw invalidField('category', 'form.choiceUnknown')
 }
@@ -31,7 +30,7 @@ export function assertCanBeCategorised(row: Pick<FindingTable, 'state'>): void {
  * that the agency received.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
-export async function categoriseFinding(tx: Tx, id: string, chosen: string | null | undefined, version: number) {
+export async function categoriseFinding(tx: Tx, id: string, chosen: string | null, version: number) {
   const row = await lockFindingForFollowUp(tx, id, 'draft', version)
   assertCanBeCategorised(row)
   const category = await resolveFindingCategory(tx, chosen, row)

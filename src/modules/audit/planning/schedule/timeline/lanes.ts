@@ -18,16 +18,15 @@ export function calculateTimelineBarPosition(span: DateSpan, axis: DateSpan): Ex
 
 /**
  * Groups bars into one lane per audit or kind of absence, ordered by their first day. A lane begins with its whole
- * name, which the browser wraps. `y` and the name's position are for programs that draw the chart from the JSON.
+ * name, which the browser wraps.
  */
 export function arrangeBarsInLanes<B extends Bar>(bars: readonly B[]) {
   const lanes = Map.groupBy(
     bars.toSorted((a, b) => a.x - b.x),
     ({what}) => what,
   )
-  const groups = [...lanes.values()].map((lane, at) => ({
-    y: at * laneHeight,
-    name: {text: lane[0]!.name, x: 0, anchor: 'end', on: null, kind: lane[0]!.kind},
+  const groups = [...lanes.values()].map((lane) => ({
+    name: lane[0]!.name,
     isAbsence: lane[0]!.kind === 'away',
     // The dates that a proposal gives up are drawn first, so that they do not cover the new dates.
     bars: lane.toSorted((a, b) => Number(b.kind === 'vacated') - Number(a.kind === 'vacated')),
