@@ -37,7 +37,6 @@ export {createRecordByIdLoader, formGroup} from './forms/form-group.ts'
 export {confirmButton, type FormPageOptions} from './forms/form-page.ts'
 export {
   type FormResult,
-  type FormRoute,
   type FormState,
   findFormByAction,
   formRoute,

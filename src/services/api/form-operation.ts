@@ -71,7 +71,8 @@ export const formOperation = <Body extends Shape, Answer extends z.ZodType, Quer
     const {request, problems} = await readApiRequest(ctx, deps, declared)
     const {location, result} = await submitForm(declared, request, problems).catch((error): Saved => {
       // A `submission` that was saved before is answered like the first request.
-      if (error instanceof Refusal && typeof error.detail.location === 'string') return {location: error.detail.location}
+      if (error instanceof Refusal && typeof error.detail.location === 'string')
+        return {location: error.detail.location}
       throw error
     })
     const id = location.match(/[0-9A-Z]{26}/g)?.at(-1) ?? ''

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {insertMany} from '#core'
+import {inBatches} from '#core'
 import {addMs, newId, pluckIds} from '#lib'
 import {serve} from '../../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
@@ -91,7 +91,7 @@ test('changes come in pages that hold each official once, and a restore since th
     id: newId(),
     nationalIdIndex: String(nth).padStart(64, '0'),
   }))
-  await insertMany(db, 'official', copies)
+  await inBatches(copies, (batch) => db.insertInto('official').values(batch).execute(), 100)
   const pages = await readAllPages(program, `${officials}?changedSince=2000-01-01`)
   const stored = pluckIds(await db.selectFrom('official').select('id').execute())
   t.deepEqual(pages.flatMap(({items}) => pluckIds(items)).sort(), stored.sort())
