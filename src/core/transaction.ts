@@ -56,7 +56,7 @@ export type Tx = {
   flush(): Promise<void>
   /**
    * Adds a question that the person must confirm before the transaction commits, about something that only the action
-   * can find out. It is missing where nobody can be asked, as for a job or an API client.
+   * can find out. It is missing where nobody can be asked, as for a job.
    */
   ask?: ((question: Message) => void) | undefined
 }

@@ -4,9 +4,8 @@ import type {Lang} from '#thai'
 
 /**
  * A section that one module adds to another module's record page. `view` names the partial template that renders
- * `model`. API clients identify panels by that name, so it must not change after a release. `tab` names the page's tab
- * in which the panel appears; without it, the panel goes in the page's default place. `isBookkeeping` marks a panel
- * that a page may leave out for readers who do not keep the record.
+ * `model`. `tab` names the page's tab in which the panel appears; without it, the panel goes in the page's default
+ * place. `isBookkeeping` marks a panel that a page may leave out for readers who do not keep the record.
  */
 export type Panel = {view: string; model: object; tab?: string; isBookkeeping?: true}
 

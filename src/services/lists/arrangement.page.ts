@@ -107,7 +107,7 @@ function buildCrossTables<Row>(
 
 /**
  * The model of `partials/list/counts`. Every count links to the rows that it counts. Counts by two columns are shown
- * from `cross`, and their nested `lines` serve API clients.
+ * from `cross`.
  */
 export function buildGroupCountsTable<Row>(
   view: SortAndGroupContext<Row>,

@@ -8,7 +8,7 @@ export const hiddenValue = Symbol('hidden')
 export type ColumnValue = string | number | null | typeof hiddenValue
 
 export type ListColumn<Row> = {
-  /** The column's name in URLs. It must not change after release. */
+  /** The column's name in URLs. Saved lists store it, and an operation of the API may promise it. */
   name: string
   /** The heading, in the reader's language. */
   label: string

@@ -12,8 +12,8 @@ import type {FormState} from './form-route.ts'
 export type LabelledDerivedValue = {label: string; value: string | null}
 
 /**
- * The hidden field that holds a hash of the confirmation questions the user has seen. An API client that omits it is
- * never asked to confirm.
+ * The hidden field that holds a hash of the confirmation questions the user has seen. A form that is sent without it asks
+ * nothing, as when a stored form is replayed after a second person's comparison.
  */
 const confirmedField = 'confirmed'
 

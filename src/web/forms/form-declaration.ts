@@ -147,8 +147,8 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   previewIf?: keyof NoInfer<F>
   /** Returns questions that the user must confirm before valid input is saved. */
   questions?(record: R, input: Input<NoInfer<F>>, ctx: Ctx): Awaitable<readonly Message[]>
-  /** Asks the `questions` even of a program that does not send `confirmed`. Use it where a wrong answer is a leak. */
-  asksPrograms?: true
+  /** Asks the `questions` even if the form is sent without `confirmed`. Use it where a wrong answer is a leak. */
+  alwaysAsks?: true
   /**
    * Lists values derived from the record, such as deadlines. It is called before and after `run`, and the user must
    * confirm any differences before the change is committed.

@@ -289,7 +289,7 @@ export const formGroup =
       }
       const submission = {version, param: (name: string) => String(ctx.params[name]), ctx, answers: sender?.answers}
       const t = translatorFor(ctx)
-      const isAsked = (sender || form.asksPrograms || acceptsConfirmationQuestions(ctx)) && problems.length === 0
+      const isAsked = (sender || form.alwaysAsks || acceptsConfirmationQuestions(ctx)) && problems.length === 0
       const confirm = sender?.confirm ?? ((questions: string[]) => requireConfirmed(ctx, questions))
       const today = deps.clock.today()
       const past = listBackdatedFields(fields, read.partial, today)

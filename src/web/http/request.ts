@@ -58,8 +58,8 @@ export const requestStateMiddleware = (config: Config): Middleware<RequestState>
   }
 
 /**
- * The default `ctx.state.dispatch`, used on public routes. After a POST, an API client normally receives the page that
- * a browser would be redirected to. On public routes it receives only that page's URL.
+ * The default `ctx.state.dispatch`, used on public routes. After a POST, a request for JSON normally receives the page
+ * that a browser would be redirected to. On public routes it receives only that page's URL.
  */
 const answerLocation = async (again: Ctx): Promise<void> => {
   again.body = {location: again.url}

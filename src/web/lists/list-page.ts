@@ -51,8 +51,7 @@ const listDefaults = {
 }
 
 /**
- * Builds the view model of a list page. `head` is the message key of the first column's heading. Items keep their own
- * fields, for the JSON response.
+ * Builds the view model of a list page. `head` is the message key of the first column's heading.
  */
 export const listPage = <P extends ListPageOptions, Item extends NamedListItem>(
   place: P,

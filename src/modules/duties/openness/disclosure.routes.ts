@@ -159,7 +159,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
       return problems.map((message) => ({field: evidenceId ? 'evidenceId' : 'files', message}))
     },
     questions: async (opened, input) => (await prepareChosenFiles(opened, input)).questions,
-    asksPrograms: true,
+    alwaysAsks: true,
     async run(tx, opened, {files, ...input}, {version}) {
       const copies = await prepareChosenFiles(opened, {...input, files})
       await publishItemFiles(tx, deps, opened.item.id, {...input, version, uploads: files, copies})
