@@ -14,7 +14,6 @@ const loadDetector = once((): typeof import('jschardet') => createRequire(import
  * out, because the detector takes some little-endian Thai text for it.
  */
 const decoderLabels: Record<string, string> = {
-  ascii: 'utf-8',
   'utf-8': 'utf-8',
   'utf-16': 'utf-16le',
   'utf-16-le': 'utf-16le',
@@ -22,17 +21,24 @@ const decoderLabels: Record<string, string> = {
 }
 
 const detectionOptions = {
-  includeEncodings: Object.keys(decoderLabels),
-  noMatchEncoding: 'utf-8',
+  includeEncodings: ['ascii', ...Object.keys(decoderLabels)],
+  noMatchEncoding: 'ascii',
   compatNames: false,
   // The first Thai letter of a ledger may follow thousands of rows of codes and amounts.
   maxBytes: 4 * 1024 * 1024,
 }
 
+/** The detector rules an encoding out for one stray byte. Such a file is UTF-8 if most of it reads as Thai that way. */
+function chooseLabelOfDamagedText(bytes: Uint8Array): string {
+  const text = new TextDecoder().decode(bytes.subarray(0, detectionOptions.maxBytes))
+  return text.replace(/[^ก-๛]+/g, '').length >= text.replace(/[^\ufffd]+/g, '').length ? 'utf-8' : 'windows-874'
+}
+
 function createDecoder(bytes: Uint8Array) {
   const {encoding} = loadDetector().chardet.detect(bytes, detectionOptions)
   // The detector gives both byte orders one name, but `TextDecoder` must be told the order.
-  return new TextDecoder(encoding === 'utf-16' && bytes[0] === 0xfe ? 'utf-16be' : decoderLabels[encoding ?? 'utf-8'])
+  if (encoding === 'utf-16' && bytes[0] === 0xfe) return new TextDecoder('utf-16be')
+  return new TextDecoder(decoderLabels[encoding ?? ''] ?? chooseLabelOfDamagedText(bytes))
 }
 
 /** Decodes text in UTF-16, UTF-8 or Windows-874, detecting the encoding. Invalid bytes become U+FFFD. */

@@ -24,6 +24,13 @@ test('UTF-8 is read with or without a BOM, and other bytes are read as Windows-8
   t.deepEqual(parse(encodeWindows874(text)).rows, parse(text).rows)
 })
 
+test('a stray byte spoils only its own cell, in UTF-8 and in Windows-874', (t) => {
+  const text = 'ชื่อ,สกุล\r\nน้ำฝน,ใจดี\r\nx,'
+  for (const file of [Buffer.from(text), encodeWindows874(text)])
+    for (const stray of [0xff, 0x81, 0x1a])
+      t.deepEqual(parse(Buffer.concat([file, Buffer.from([stray])])).rows[1]?.cells, ['น้ำฝน', 'ใจดี'], String(stray))
+})
+
 test('Thai text that begins only after many rows of numbers is read in UTF-8 and in Windows-874', (t) => {
   const text = `${'0011,25470.50\n'.repeat(20_000)}น้ำฝน,ใจดี`
   for (const file of [text, encodeWindows874(text)]) t.deepEqual(parse(file).rows.at(-1)?.cells, ['น้ำฝน', 'ใจดี'])
