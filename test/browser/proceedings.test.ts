@@ -1,6 +1,7 @@
 import test from 'ava'
+import {setUpMeetingWithManualClock} from '../support/modules/committee/meeting-room.ts'
 import {agendaItemInput} from '../support/modules/committee/meetings.ts'
-import {proceedingsRowInput, setUpUnrecordedPastMeeting} from '../support/modules/committee/proceedings.ts'
+import {setUpUnrecordedPastMeeting} from '../support/modules/committee/proceedings.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -46,27 +47,23 @@ for (const width of [1366, 375])
   )
 
 test.serial('a form that is saved after confirming a warning leaves no draft in the browser', async (t) => {
-  const {secretary, meeting, items, plain, record} = await setUpUnrecordedPastMeeting(t)
-  await record({...plain, ...proceedingsRowInput(items[0], {outcome: 'resolved'})})
+  const {secretary, meeting, items, post, at} = await setUpMeetingWithManualClock(t)
+  for (const path of [meeting, items[0]]) await post(`${path}/opening`)
   const page = await house().holding(secretary.cookie ?? '', {refusals: 'expected'})
-  const drafts = () => page.evaluate('Object.keys(sessionStorage).filter((key) => key.startsWith("draft "))')
-  const submitTwice = async (question: RegExp) => {
-    const submit = page.getByRole('button', {name: 'บันทึกการแก้ไข'})
-    await submit.click()
-    await page.getByText(question).waitFor()
-    await submit.click()
-    await page.locator('.flash').waitFor()
-  }
-  for (const [path, label] of [
-    [`${items[0]}/vote`, 'ข้อความมติ'],
-    [`${meeting}/proceedings`, 'มติ หรือข้อเสนอ'],
-  ] as const) {
+  async function saveAfterWarning(path: string, label: string, button: string) {
     await page.goto(`${secretary.url}${path}`)
     await page.getByLabel(label).first().fill(`${label} ร่างประกาศ พ.ศ. …`)
-    if (path.endsWith('/vote')) await page.getByLabel('เหตุผลที่แก้ไข').fill('พิมพ์ผิด')
-    await submitTwice(/จะระบุข้อความว่า/)
-    t.deepEqual(await drafts(), [], path)
+    const submit = page.getByRole('button', {name: button})
+    await submit.click()
+    await page.getByText(/จะระบุข้อความว่า/).waitFor()
+    await submit.click()
+    await page.locator('.flash').waitFor()
+    t.deepEqual(await page.evaluate('Object.keys(sessionStorage).filter((key) => key.startsWith("draft "))'), [], path)
   }
+  await saveAfterWarning(`${items[0]}/resolution?way=assent`, 'ข้อความมติ', 'บันทึกมติและปิดเรื่อง')
+  at('09:40')
+  await post(`${meeting}/ending`)
+  await saveAfterWarning(`${meeting}/proceedings`, 'มติ หรือข้อเสนอ', 'บันทึกการแก้ไข')
 })
 
 test.serial(

@@ -6,6 +6,7 @@ import {
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../support/modules/committee/meetings.ts'
+import {correctVoteInProceedings} from '../../support/modules/committee/proceedings.ts'
 
 type Change = {label: string; before: string | null; after: string | null}
 
@@ -60,13 +61,7 @@ test('a resolution’s history shows the vote and what a correction changed', as
     'เห็นชอบ: null → 4',
     'ไม่เห็นชอบ: null → 2',
   ])
-  const counted = {way: 'show', for: '2', against: '4', text: 'เห็นชอบ', reason: 'นับผิด'}
-  const {version} = await deps.db
-    .selectFrom('agendaItem')
-    .select('version')
-    .where('part', '=', 4)
-    .executeTakeFirstOrThrow()
-  await postAcceptedForm(t, secretary, `${item}/vote`, {...counted, version: String(version)})
+  await correctVoteInProceedings(t, secretary, item, {for: '2', against: '4'})
   t.deepEqual(await latest(secretary, 'Resolution', id), ['ผ่าน: ใช่ → ไม่ใช่', 'เห็นชอบ: 4 → 2', 'ไม่เห็นชอบ: 2 → 4'])
 })
 

@@ -1,8 +1,10 @@
 // Tests that a disciplinary order matches the resolution and the law, and has a unique number.
+
 import test, {type ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
 import {docketStepPath, newStepPath} from '#modules/integrity/docket/docket.ts'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
+import {correctVoteInProceedings, submitVoteCorrection} from '../../support/modules/committee/proceedings.ts'
 import {setUpSubcommitteeOffice} from '../../support/modules/committee/subcommittee.ts'
 import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
 import {
@@ -261,17 +263,17 @@ test('a delegation or acting appointment cannot reuse another order’s number, 
 test('when a penalty motion is defeated, a different penalty cannot be recorded as the outcome without its own vote, even by correcting the vote', async (t) => {
   const {secretary, room, item, page} = await inRoom(t)
   await secretary.postJson(`${item}/opening`, {})
-  const formAt = async (path: string) => (await secretary.getJson(`${item}/${path}`)).json().form
-  t.regex((await formAt('resolution')).fields.text.value, /ให้ลงโทษ …/)
+  t.regex((await secretary.getJson(`${item}/resolution`)).json().form.fields.text.value, /ให้ลงโทษ …/)
   const lost = {way: 'show', for: '1', against: '4', text: 'ให้ลงโทษไล่ออก'}
-  const vote = (path: string, fields: object) => secretary.postJson(`${item}/${path}`, {...lost, ...fields})
+  const vote = (fields: object) => secretary.postJson(`${item}/resolution`, {...lost, ...fields})
   const instead = 'ให้ลงโทษปลดออก'
   for (const fields of [{instead}, {instead: 'ให้ลดโทษลง', penalty: 'ปลดออก'}])
-    t.deepEqual(listInvalidFields(await vote('resolution', fields)), ['instead'])
-  await vote('resolution', {instead: 'ให้สอบสวนเพิ่มเติม', penalty: 'ไล่ออก'})
+    t.deepEqual(listInvalidFields(await vote(fields)), ['instead'])
+  await vote({instead: 'ให้สอบสวนเพิ่มเติม', penalty: 'ไล่ออก'})
   await room.end()
-  const correction = {reason: 'พิมพ์ผิด', version: String((await formAt('vote')).version)}
-  t.deepEqual(listInvalidFields(await vote('vote', {...correction, instead})), ['instead'])
-  await vote('vote', {...correction, for: '4', against: '1', text: instead})
+  const refused = await submitVoteCorrection(secretary, item, {instead})
+  t.is(refused.status, 422)
+  t.regex(refused.text, new RegExp(`href="#[\\w-]*instead-${item.slice(-26)}"`))
+  await correctVoteInProceedings(t, secretary, item, {for: '4', against: '1', text: instead, instead: ''})
   t.is((await page()).steps[0].words, instead)
 })

@@ -17,6 +17,7 @@ import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
 import {summarizeChallengeBallots} from '../resolution/resolution.actions.ts'
+import type {VoteInput} from '../resolution/resolution.fields.ts'
 import {findAgendaItemResolution, listResolutionBallots, resolutions} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {validateResolutionWording} from '../resolution/resolution-wording.ts'
@@ -25,12 +26,7 @@ import {assertMinutesUnconfirmed} from '../room/item-in-room.actions.ts'
 import {buildConflictRefusal, lockMeetingWithAttendance} from '../room/room.actions.ts'
 import {calculateRoomQuorum, listClosedItemParticipants, parseItemAbsenteeIds} from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable, MeetingTable, ResolutionTable} from '../tables.ts'
-import type {
-  MeetingNumberInput,
-  MeetingRecordInput,
-  MeetingSafeguardsCorrectionInput,
-  VoteCorrection,
-} from './correction.fields.ts'
+import type {MeetingNumberInput, MeetingRecordInput, MeetingSafeguardsCorrectionInput} from './correction.fields.ts'
 import {findConfirmedMinutes, isResolutionCitedInOrder, replaceAttendance, replaceBallots} from './correction.store.ts'
 import {isInsideTimeRange, rescaleMeetingTime} from './correction.ts'
 import {recountVotersWithInterestConflict} from './item-correction.actions.ts'
@@ -150,7 +146,7 @@ const buildAttendanceRow = (
   version: 1,
 })
 
-type CorrectedVote = Omit<VoteCorrection, 'reason'> & {reason: string | undefined}
+type CorrectedVote = Omit<VoteInput, 'text' | 'penalty'> & {text: string; reason: string | undefined; version: number}
 
 /**
  * Corrects the vote and the resolution's text for an agenda item.

@@ -1,4 +1,4 @@
-// The fields by which the record of a meeting and a vote are corrected.
+// The fields by which the record of a meeting and its items are corrected.
 
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError, multipleChoiceSchema, requiredCheckboxIdsSchema} from '#web/fields'
@@ -6,7 +6,6 @@ import {agendaItemFields} from '../agenda/agenda-item.fields.ts'
 import {meetingFields} from '../meeting/meeting.fields.ts'
 import {clockTimeSchema, electronicMeetingSafeguards} from '../meeting/meeting.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
-import {alternativeDecisionField, resolutionTextField, voteCountFields} from '../resolution/resolution.fields.ts'
 
 const reason = field.textarea(2000, {label: 'correction.reason'})
 const hourField = (label: string) => field.custom({kind: 'text', label, width: 'short', max: 20}, clockTimeSchema)
@@ -47,14 +46,6 @@ export const validateMeetingSafeguards = ({
   missingControls.some((each) => controls.includes(each))
     ? [buildFieldError('missingControls', 'correction.controls.both')]
     : []
-
-export const voteCorrectionFields = {
-  ...voteCountFields,
-  text: resolutionTextField,
-  instead: alternativeDecisionField,
-  reason,
-}
-export type VoteCorrection = VersionedInput<typeof voteCorrectionFields>
 
 /** Builds the checkboxes for selecting recusals that were recorded by mistake. */
 export const buildMistakenRecusalsField = (ids: readonly string[]) =>

@@ -10,16 +10,11 @@ import {listUnstartedMeetings, type MeetingRow} from '../meeting/meeting.store.t
 import {isMeetingFromPaper, meetingPath, meetingRoomPath, readMeetingSafeguards} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
 import {buildMemberSelectOptions, meetingCrumbs, requireEditableMeeting} from '../meeting/meeting-reading.ts'
-import {adaptWidgetsToVoteMethod, buildRollCallVoteFields} from '../resolution/resolution.fields.ts'
-import {listVoteWarningsToConfirm} from '../resolution/resolution.page.ts'
 import {loadDecidedItem} from '../resolution/resolution.routes.ts'
 import {listResolutionBallots, listResolutionTasks} from '../resolution/resolution.store.ts'
 import {assertMinutesUnconfirmed} from '../room/item-in-room.actions.ts'
-import {listClosedItemParticipants} from '../room/sitting.ts'
-import type {ResolutionTable} from '../tables.ts'
 import {
   assertResolutionWithdrawable,
-  correctVote,
   meetingNumberCorrection,
   meetingRecordCorrection,
   onlineMeetingSafeguardsCorrection,
@@ -34,9 +29,8 @@ import {
   validateAttendees,
   validateMeetingSafeguards,
   validateRetroactiveRecusal,
-  voteCorrectionFields,
 } from './correction.fields.ts'
-import {meetingRecordCorrectionPath, voteCorrectionPath, wasAgendaItemOpenedAndClosed} from './correction.ts'
+import {meetingRecordCorrectionPath, wasAgendaItemOpenedAndClosed} from './correction.ts'
 import {correctClosedAgendaItem} from './item-correction.actions.ts'
 import {findMismatchedVotes} from './mismatched-votes.ts'
 import {
@@ -47,13 +41,6 @@ import {
 } from './reopening.actions.ts'
 
 const formatClockTime = (instant: string | null) => instant && bangkokDateTime(instant).slice(11)
-
-/**
- * Returns the voting method to use in the form that corrects a vote. A resolution copied from paper minutes has no
- * voting method. It gets `assent` as a placeholder, which is harmless because the form cannot be opened for such a
- * resolution.
- */
-const votingMethod = ({way}: ResolutionTable) => (way === 'minutes' ? 'assent' : way)
 
 export function correctionRoutes(router: Routes, deps: Deps): void {
   const meetingForm = formGroup(router, deps, {
@@ -185,35 +172,6 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     ],
     run: (tx, {row, item}, {reason}, {version}) => withdrawVote(tx, row.id, item.id, reason, version),
     redirect: (_, {row}) => meetingRoomPath(row.id),
-  })
-  // A vote is corrected with the same voting method by which it was taken.
-  itemForm('vote', {
-    path: voteCorrectionPath({meetingId: ':id', id: ':item'}),
-    load: (ctx) => loadDecidedItem(ctx, deps),
-    requireOpen: ({row}, ctx) => requireCorrectable(ctx, deps, row),
-    fields: voteCorrectionFields,
-    messages: 'resolution',
-    adapt({sitting, item, resolution}, {state}) {
-      const method = state.body.way === 'by-name' ? 'by-name' : votingMethod(resolution)
-      return {choices: buildRollCallVoteFields(method, listClosedItemParticipants(sitting, item, sitting.recusals))}
-    },
-    widgets: ({resolution}) => adaptWidgetsToVoteMethod(votingMethod(resolution)),
-    questions: ({sitting, item}, input) =>
-      listVoteWarningsToConfirm(input, listClosedItemParticipants(sitting, item, sitting.recusals)),
-    async values({resolution: {id, votesFor, votesAgainst, abstained, casting, text, instead}}) {
-      const choices = (await listResolutionBallots(deps.db, id)).map(({memberId, choice}) => [
-        `choice-${memberId}`,
-        choice,
-      ])
-      return {for: votesFor, against: votesAgainst, abstained, casting, text, instead, ...Object.fromEntries(choices)}
-    },
-    version: ({item}) => item.version,
-    page: ({item, resolution}, t) => ({
-      lead: item.title,
-      verb: t('correction.submit'),
-      hidden: [{name: 'way', value: resolution.way}],
-    }),
-    run: (tx, {row, item}, input, {version}) => correctVote(tx, row.id, item.id, {...input, version}),
   })
 }
 

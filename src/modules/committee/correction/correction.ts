@@ -1,11 +1,8 @@
 // What was recorded during a meeting can be corrected until its minutes are confirmed.
-import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {isMeetingFromPaper, isMeetingOver, meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 
 export const meetingRecordCorrectionPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
-export const voteCorrectionPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
-  `${agendaItemPath(item)}/vote`
 
 /** Whether an agenda item was opened and closed during the meeting. */
 export const wasAgendaItemOpenedAndClosed = ({openedAt, closedAt}: AgendaItemTable): boolean =>

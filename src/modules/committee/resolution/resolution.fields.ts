@@ -46,7 +46,6 @@ export const adaptWidgetsToVoteMethod = (method: VoteMethod) => ({
   ...(method !== 'assent' && {text: {label: 'resolution.field.motion', help: 'resolution.field.motionHelp'}}),
 })
 
-export const resolutionTextField = field.textarea(20_000, {rows: 5})
 export const alternativeDecisionField = field.textarea(8000, {
   help: 'resolution.field.insteadHelp',
   optional: true,
@@ -55,7 +54,7 @@ export const alternativeDecisionField = field.textarea(8000, {
 
 export const voteFields = {
   ...voteCountFields,
-  text: field.withSchema(resolutionTextField, optionalText(20_000)),
+  text: field.withSchema(field.textarea(20_000, {rows: 5}), optionalText(20_000)),
   instead: alternativeDecisionField,
   penalty: field.custom(
     {

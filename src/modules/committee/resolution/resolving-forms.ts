@@ -2,7 +2,6 @@
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
-import {voteCorrectionPath} from '../correction/correction.ts'
 import {proceedingsItemPath} from '../proceedings/proceedings.ts'
 import {findResolutionWithMeetingStatus} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
@@ -20,5 +19,5 @@ export async function findFormToFixResolutionBreach(
   if (ruleId === 'administrative-procedure/dissent-with-reasons') return form(`${agendaItemPath(item)}/dissents`)
   if (row.meetingState === 'ended') return form(proceedingsItemPath(item))
   const isAboutRecusal = ruleId === 'administrative-procedure/recusal'
-  return form(isAboutRecusal ? `${agendaItemPath(item)}/correction` : `${voteCorrectionPath(item)}/withdrawal`)
+  return form(`${agendaItemPath(item)}/${isAboutRecusal ? 'correction' : 'vote/withdrawal'}`)
 }

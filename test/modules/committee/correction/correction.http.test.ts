@@ -7,6 +7,7 @@ import {
   postAcceptedForm,
   setUpMeetingForToday,
 } from '../../../support/modules/committee/meetings.ts'
+import {correctVoteInProceedings, submitVoteCorrection} from '../../../support/modules/committee/proceedings.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 
@@ -55,19 +56,12 @@ test('a meeting’s record can be corrected with a reason, even after the minute
   t.regex(minutes, /เลิกประชุมเวลา 08\.15 น\./)
   t.regex(minutes, new RegExp(`ผู้ไม่มาประชุม[\\s\\S]*${members[1]?.name}`))
 
-  const correction = `${item}/vote`
-  const {version} = await deps.db
-    .selectFrom('agendaItem')
-    .select('version')
-    .where('part', '=', 4)
-    .executeTakeFirstOrThrow()
-  const counted = {way: 'show', for: '2', against: '3', text: 'เห็นชอบให้ย้าย', version: String(version)}
+  const correction = `${meeting}/proceedings`
   t.deepEqual(await listHtmlValidationErrors((await secretary.get(correction)).text), [])
-  t.regex(
-    extractErrorText((await secretary.post(correction, {...counted, for: '9', reason: 'นับผิด'})).text),
-    /คะแนน|เสียง/,
-  )
-  await postAcceptedForm(t, secretary, correction, {...counted, reason: 'นับผิด'})
+  const miscounted = await submitVoteCorrection(secretary, item, {for: '9', against: '3'})
+  t.is(miscounted.status, 422)
+  t.regex(extractErrorText(miscounted.text), /คะแนน|เสียง/)
+  await correctVoteInProceedings(t, secretary, item, {for: '2', against: '3'})
   t.regex(text((await secretary.get(`${meeting}/minutes/print`)).text), /ไม่เห็นชอบ/)
 
   const next = await postAcceptedForm(t, secretary, '/meetings', {

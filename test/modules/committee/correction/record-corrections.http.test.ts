@@ -6,6 +6,7 @@ import {
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../../support/modules/committee/meetings.ts'
+import {correctVoteInProceedings} from '../../../support/modules/committee/proceedings.ts'
 import {postWithCurrentVersion} from '../../../support/modules/performance/appraisals.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
@@ -125,7 +126,7 @@ test('a decided item and a comment on it can be corrected until the minutes are 
   await postAcceptedForm(t, secretary, correction, {...fields, parties: 'ปิติ ยินดีมาก'})
   t.regex(JSON.stringify((await page(recused, minutes)).document), /ย้ายข้าราชการ/)
   t.is((await page(secretary, '/resolutions?q=ย้ายข้าราชการ')).items.length, 1)
-  await postWithCurrentVersion(t, secretary, `${item}/vote`, {way: 'assent', text: 'เห็นชอบ', reason})
+  await correctVoteInProceedings(t, secretary, item, {outcome: 'resolved', text: 'เห็นชอบ'})
   t.like(await deps.db.selectFrom('resolution').selectAll().execute(), [{present: 6, entitled: 6}])
 
   await postAcceptedForm(t, author, `${minutes}/remarks`, {text: 'ไม่มีข้อแก้ไข'})

@@ -5,6 +5,7 @@ import {
   postAcceptedForm,
   setUpMeetingForToday,
 } from '../../../support/modules/committee/meetings.ts'
+import {correctVoteInProceedings} from '../../../support/modules/committee/proceedings.ts'
 import {postWithCurrentVersion} from '../../../support/modules/performance/appraisals.ts'
 
 const reason = 'กดผิด'
@@ -146,7 +147,7 @@ test('a member’s recusal can be recorded after a vote only once that member’
   for (const wrong of [{ground: ''}, {recusedId: ''}, {recusedId: 'x'}])
     t.regex(await refusal(item, 'correction', {...fields, ...wrong}), /เลือก/)
   t.regex(await refusal(item, 'correction', fields), /ยังนับเสียง/)
-  await postWithCurrentVersion(t, secretary, `${item}/vote`, {...vote, [`choice-${id}`]: 'abstain', reason})
+  await correctVoteInProceedings(t, secretary, item, {abstainers: [id]})
   for (const path of items) await postWithCurrentVersion(t, secretary, `${path}/correction`, fields)
   t.regex(await refusal(item, 'correction', fields), /นายปิติ/)
   t.like(await deps.db.selectFrom('resolution').selectAll().execute(), [{entitled: 5, present: 5, abstained: 0}])

@@ -6,6 +6,7 @@ import {
   postAcceptedForm,
   setUpCommitteeWithMembers,
 } from '../../../support/modules/committee/meetings.ts'
+import {correctVoteInProceedings, submitVoteCorrection} from '../../../support/modules/committee/proceedings.ts'
 
 const decision = 'ไม่อนุมัติให้ย้ายนายดำ และให้ทบทวน'
 const lost = {way: 'show', for: '2', against: '4'}
@@ -13,8 +14,7 @@ const assent = {way: 'assent', text: 'เห็นชอบ'}
 const plan = {heldOn: '15/2/2570', startsAt: '09:30', place: 'ห้อง 1'}
 
 test('a defeated motion and the decision taken instead are separate texts, which the secretary previews as they will print', async (t) => {
-  const {deps, secretary, meeting, items, post, read, end, edit, versionOf, committeeId} =
-    await setUpMeetingWithManualClock(t)
+  const {deps, secretary, meeting, items, post, read, end, committeeId} = await setUpMeetingWithManualClock(t)
   const [item = ''] = items
   const vote = `${item}/resolution`
   for (const path of [meeting, item]) await post(`${path}/opening`)
@@ -47,10 +47,9 @@ test('a defeated motion and the decision taken instead are separate texts, which
   for (const path of [letter, `${meeting}/minutes/print`, extract, item, followUp, '/resolutions?q=ทบทวน'])
     t.regex((await secretary.get(path)).text, printed, path)
 
-  const wrong = {...lost, text: decision, reason: 'พิมพ์ผิด', version: await versionOf(`${item}/vote`)}
-  t.regex((await secretary.post(`${item}/vote`, wrong)).text, /มีความหมายตรงกันข้าม/)
+  t.regex((await submitVoteCorrection(secretary, item, {text: decision, instead: ''})).text, /มีความหมายตรงกันข้าม/)
   t.notRegex((await secretary.get(letter)).text, /หนังสือนี้ไม่เป็นปัจจุบันแล้ว/)
-  await edit(`${item}/vote`, {...lost, text: motionText, instead: 'ให้รอปีหน้า'})
+  await correctVoteInProceedings(t, secretary, item, {instead: 'ให้รอปีหน้า'})
   t.is((await read('/resolutions?q=รอปีหน้า')).items.length, 1)
   const issued = (await secretary.get(letter)).text
   t.regex(issued, printed)

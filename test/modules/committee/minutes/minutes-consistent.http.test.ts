@@ -7,6 +7,7 @@ import {
   setUpMeetingWithManualClock,
 } from '../../../support/modules/committee/meeting-room.ts'
 import {agendaItemInput} from '../../../support/modules/committee/meetings.ts'
+import {correctVoteInProceedings} from '../../../support/modules/committee/proceedings.ts'
 import {startTestMailServer} from '../../../support/services/smtp.ts'
 import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
@@ -39,7 +40,7 @@ async function sitting(t: ExecutionContext, agenda?: Parameters<typeof setUpMeet
 }
 
 test('a vote that no longer matches the attendance is flagged, and must be corrected before the minutes are sent', async (t) => {
-  const {secretary, meeting, item, ids, post, edit, html, facts, versionOf} = await sitting(t)
+  const {secretary, meeting, item, ids, post, html, facts, versionOf} = await sitting(t)
   const choices = Object.fromEntries(ids.map((id, nth) => [`choice-${id}`, nth < 3 ? 'against' : 'for']))
   const vote = {way: 'by-name', text: motionText, ...choices}
   await post(`${item}/resolution`, {...vote, casting: 'for'})
@@ -51,7 +52,7 @@ test('a vote that no longer matches the attendance is flagged, and must be corre
   t.regex((await secretary.post(`${meeting}/minutes/sending`, {})).text, /4\.1 ไม่ตรงกับรายชื่อผู้มาประชุม/)
   t.true((await html(`${meeting}/minutes`)).includes(`${meeting}/proceedings#item-${item?.slice(-26)}`))
   t.regex(await fetchPrintedDocumentText(secretary, `${meeting}/minutes/print`), /4\.1 ไม่ตรงกับรายชื่อผู้มาประชุม/)
-  await edit(`${item}/vote`, vote)
+  await correctVoteInProceedings(t, secretary, item, {opponents: ids.slice(1, 3), casting: ''})
   t.notRegex(await fetchPrintedDocumentText(secretary, `${meeting}/minutes/print`), /ไม่ตรงกับรายชื่อผู้มาประชุม/)
   await post(`${meeting}/minutes/sending`)
   t.like(await facts(), {present: 5, votesFor: 3, votesAgainst: 2})
@@ -71,7 +72,7 @@ test('sent minutes cannot be confirmed while they record a dissent by an absent 
   const path = `${meeting}/minutes/confirmation`
   const input = {meetingId: next.split('/').at(-1) ?? '', version: await versionOf(path)}
   t.regex((await secretary.post(path, input)).text, /4\.1 ไม่ตรงกับรายชื่อผู้มาประชุม/)
-  await edit(`${item}/vote`, vote)
+  await correctVoteInProceedings(t, secretary, item, {for: '3', against: '2'})
   await post(path, input)
   t.regex((await secretary.get(`${href}/vote/withdrawal`)).text, /ใช้รับรองรายงาน/)
 })
@@ -110,7 +111,7 @@ for (const fate of ['lost', 'deferred', 'never opened'])
   })
 
 test('an outdated letter is flagged on its item, its email form and the Today page, until it is reissued', async (t) => {
-  const {deps, meeting, item, post, edit, end, html, idOf} = await sitting(t)
+  const {deps, secretary, meeting, item, post, edit, end, html, idOf} = await sitting(t)
   await startTestMailServer(t, deps)
   await post(`${item}/resolution`, {...lost, for: '4', against: '2'})
   await end()
@@ -120,7 +121,7 @@ test('an outdated letter is flagged on its item, its email form and the Today pa
   const pages = [item, `/dispatch/Resolution/${id}/${letterId}`, '/']
   const warned = async () =>
     (await Promise.all(pages.map(html))).map((text) => /หลังออกหนังสือ|แก้ไขหนังสือแจ้งมติให้ตรงกับมติ/.test(text))
-  await edit(`${item}/vote`, lost)
+  await correctVoteInProceedings(t, secretary, item, lost)
   t.deepEqual(await warned(), [true, true, true])
   await edit(`/resolutions/${id}/letters/${letterId}`, letter)
   t.deepEqual(await warned(), [false, false, false])
@@ -146,7 +147,7 @@ test('a defeated motion is printed before its vote count, and the decision after
 })
 
 test('members who voted for a defeated motion are treated as dissenting from the committee’s decision', async (t) => {
-  const {secretary, item, ids, post, edit, end, facts} = await sitting(t)
+  const {secretary, item, ids, post, end, facts} = await sitting(t)
   const choices = Object.fromEntries(ids.map((id, nth) => [`choice-${id}`, nth < 2 ? 'for' : 'against']))
   const vote = {way: 'by-name', text: motionText, ...choices}
   await post(`${item}/resolution`, vote)
@@ -157,7 +158,7 @@ test('members who voted for a defeated motion are treated as dissenting from the
   t.is((await secretary.post(`${item}/dissents`, {memberId: ids[5] ?? '', reason: 'เร็วไป'})).status, 422)
   for (const memberId of ids.slice(0, 2)) await post(`${item}/dissents`, {memberId, reason: 'ควรย้าย'})
   t.regex(JSON.stringify(await end()), /มีความเห็นแย้งว่า ควรย้าย/)
-  await edit(`${item}/vote`, vote)
+  await correctVoteInProceedings(t, secretary, item, {text: `${motionText} ไปอำเภอเมือง`})
   t.like(await facts(), {dissentersWithoutReason: 0})
 })
 

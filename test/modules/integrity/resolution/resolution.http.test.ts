@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
 import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {correctVoteInProceedings} from '../../../support/modules/committee/proceedings.ts'
 import {setUpSubcommitteeOffice} from '../../../support/modules/committee/subcommittee.ts'
 import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 
@@ -21,19 +22,7 @@ async function inRoom(t: ExecutionContext) {
   const item = await meeting.place()
   await meeting.invite()
   await meeting.open()
-  const correct = async (vote: Record<string, string>) => {
-    const {version} = await office.deps.db
-      .selectFrom('agendaItem')
-      .select('version')
-      .where('part', '=', 4)
-      .executeTakeFirstOrThrow()
-    await postAcceptedForm(t, office.secretary, `${item}/vote`, {
-      way: 'assent',
-      reason: 'จดผิด',
-      version: String(version),
-      ...vote,
-    })
-  }
+  const correct = (text: string) => correctVoteInProceedings(t, office.secretary, item, {outcome: 'resolved', text})
   return {...office, ...docket, held: meeting, item, correct}
 }
 
@@ -72,9 +61,10 @@ test('a serious case goes to the committee as a secret agenda item without names
 test('a corrected resolution must be recorded in the docket again, and causes a warning if the order was already issued', async (t) => {
   const {held, item, take, send: step, put, page, correct, accusedIds} = await inRoom(t)
   await held.resolve(item)
+  await held.end()
   const first = (await page()).steps[0].id
   await take('resolved', dismissal)
-  await correct({text: 'ให้ลงโทษปลดออกจากราชการ'})
+  await correct('ให้ลงโทษปลดออกจากราชการ')
   t.like(await page(), {state: 'before-committee', steps: [{words: 'ให้ลงโทษปลดออกจากราชการ'}, {state: 'withdrawn'}]})
   t.deepEqual(
     listInvalidFields(await step('resolved', {guilt: 'serious', answered: first})),
@@ -89,7 +79,7 @@ test('a corrected resolution must be recorded in the docket again, and causes a 
     undefined,
     accusedIds[0],
   )
-  await correct({text: 'ให้ลงโทษไล่ออกจากราชการ'})
+  await correct('ให้ลงโทษไล่ออกจากราชการ')
   t.is((await page()).state, 'ordered')
   t.regex(standing(await page())?.warning ?? '', /แก้ไขบันทึกมติ/)
 })

@@ -7,7 +7,7 @@ export const committeeCorrections: Record<string, TableCorrectionMethod> = {
   agenda_item: [`${item}/edit`, `${item}/withdrawal`, `${item}/correction`, `${item}/wording`, `${item}/reopening`],
   agenda_offer: ['/meetings/offers/:offer/withdrawal', '/committees/:id/proposals/:offer/withdrawal'],
   attendance: ['/meetings/:id/proceedings', '/meetings/:id/record'],
-  ballot: [`${item}/vote`, `${item}/dissents/:ballot/removal`],
+  ballot: ['/meetings/:id/proceedings', `${item}/dissents/:ballot/removal`],
   committee: ['/committees/:id/change', '/committees/:id/reopening'],
   committee_member: [
     '/committees/:id/members/:member/change',
@@ -44,7 +44,7 @@ export const committeeCorrections: Record<string, TableCorrectionMethod> = {
   oversight_project: ['/oversight/:id/edit', '/oversight/:id/removal'],
   oversight_visit: ['/oversight/:id/visits/:visit', '/oversight/:id/visits/:visit/removal'],
   recusal: [`${item}/recusals/:recusal/lifting`, `${item}/declaration/:recusal/retraction`, `${item}/correction`],
-  resolution: [`${item}/vote`, `${item}/vote/withdrawal`, `${item}/wording`],
+  resolution: ['/meetings/:id/proceedings', `${item}/vote/withdrawal`, `${item}/wording`],
   resolution_letter: ['/resolutions/:id/letters/:letter', '/resolutions/:id/letters/:letter/removal'],
   resolution_task: ['/resolutions/tasks/:id/correction', '/assignments/tasks/:id/answer'],
   resolution_trigram: {derived: 'It is the search index of the resolutions.'},

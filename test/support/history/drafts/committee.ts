@@ -12,6 +12,7 @@ import {
 } from '../../modules/committee/meetings.ts'
 import {
   absentFromItemInput,
+  correctVoteInProceedings,
   proceedingsRowInput,
   setUpUnrecordedPastMeeting,
 } from '../../modules/committee/proceedings.ts'
@@ -129,8 +130,8 @@ export const resolutionStories: Record<string, Story> = {
     const [item = ''] = items
     for (const path of [meeting, item]) await post(`${path}/opening`)
     await post(`${item}/resolution`, {way: 'assent', text: deletedText})
-    const {version} = await deps.db.selectFrom('agendaItem').select('version').executeTakeFirstOrThrow()
-    await post(`${item}/vote`, {way: 'assent', text: releasedText, reason: 'พิมพ์ผิด', version: String(version)})
+    await post(`${meeting}/ending`)
+    await correctVoteInProceedings(t, secretary, item, {outcome: 'resolved', text: releasedText})
     const {client} = await seatTestMember(deps, nobody, {committeeId, unitId, name: 'นายมา ทีหลัง', capacity: 'elected'})
     return {deps, reader: client, author: secretary, pages: [item]}
   },

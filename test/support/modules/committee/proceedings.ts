@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../../app.ts'
 import {setUpMeetingWithManualClock} from './meeting-room.ts'
-import {agendaItemInput} from './meetings.ts'
+import {agendaItemInput, extractErrorText} from './meetings.ts'
 
 export type ProceedingsFields = Record<string, string | string[]>
 type ShownField = {name: string; kind: string; value: string; options: {value: string; selected: boolean}[]}
@@ -30,6 +30,32 @@ export async function readProceedingsDefaults(client: Client, meeting: string): 
     kind === 'checkboxes' ? options.flatMap((option) => (option.selected ? option.value : [])) : value,
   ])
   return {...Object.fromEntries(values), version: String(form.version)}
+}
+
+/**
+ * Submits the proceedings form of an ended meeting with a corrected vote for one item. `vote` has the names of the
+ * item's fields in that form, and is counted unless it names another `outcome`.
+ */
+export async function submitVoteCorrection(client: Client, item: string, vote: ProceedingsFields) {
+  const meeting = item.replace(/\/items\/\w+$/, '')
+  const shown = await readProceedingsDefaults(client, meeting)
+  // A test's meeting often ends in the minute in which it began, which the form refuses.
+  const hours = String(shown.ended) <= String(shown.opened) && {opened: '09:00', ended: '10:00'}
+  return client.post(`${meeting}/proceedings`, {
+    ...shown,
+    ...hours,
+    ...proceedingsRowInput(item, {outcome: 'voted', ...vote}),
+    ...('reason' in shown && {reason: 'พิมพ์ผิด'}),
+  })
+}
+
+/** Corrects an item's vote with `submitVoteCorrection`, and asserts that the correction is accepted. */
+export async function correctVoteInProceedings(
+  t: ExecutionContext,
+  ...correction: Parameters<typeof submitVoteCorrection>
+) {
+  const {status, text} = await submitVoteCorrection(...correction)
+  t.is(status, 303, extractErrorText(text))
 }
 
 /** A meeting of six members that was held on 15 January 2570. It is a week later, and nothing is recorded yet. */

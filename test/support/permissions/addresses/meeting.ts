@@ -246,8 +246,6 @@ export const meetingRouteAccess: Record<string, RouteAccess> = {
   'POST /meetings/:id/proceedings/draft/discard': keeps,
   'GET /meetings/:id/record': keeps,
   'POST /meetings/:id/record': keeps,
-  'GET /meetings/:id/items/:item/vote': keeps,
-  'POST /meetings/:id/items/:item/vote': keeps,
   'GET /meetings/:id/items/:item/vote/withdrawal': keeps,
   'POST /meetings/:id/items/:item/vote/withdrawal': keeps,
   'GET /meetings/:id/items/:item/dissents': keeps,
