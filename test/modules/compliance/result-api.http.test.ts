@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {pluckIds} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {readStatementWorkbook} from '../../support/modules/compliance/statement.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
 import {createApiClient, readAllPages} from '../../support/services/tokens.ts'
 
@@ -87,7 +88,8 @@ test('a program gets the figures of the printed statement, or an extract if its 
     const path = `/compliance/years/2570/statement/print${query}`
     const {kind, total, leftOut, rules} = (await program.get(path)).json()
     t.deepEqual([kind, leftOut === null], [expected, expected === 'statement'])
-    t.like((await person.getJson(path)).json(), {kind, total, leftOut})
+    t.is((await person.getJson(path)).json().kind, kind)
+    t.deepEqual((await readStatementWorkbook(person, `/compliance/years/2570/statement.xlsx${query}`)).total, total)
     t.is(
       rules.reduce((sum: number, {counts}: {counts: typeof total}) => sum + counts.checked, 0),
       total.checked,

@@ -23,13 +23,7 @@ import {
 } from './edition.ts'
 import {loadOfficeWideStatementFigures} from './figures.ts'
 import {listRulesWithChangedCounts} from './rule-report.ts'
-import {
-  buildRemovedBreachRow,
-  readStatementFigures,
-  type StatementFigures,
-  sumResultsByStatementColumn,
-  sumStatementTotals,
-} from './statement.ts'
+import {readStatementFigures, type StatementFigures} from './statement.ts'
 import {buildStatementText, readStatementText, type StatementText} from './statement-text.ts'
 
 const t = translator('th')
@@ -75,9 +69,6 @@ export function buildPrintedStatement(
     date: formatDay(figures.countedOn, 'th', 'long'),
     signature,
     signedOn: signedOn && formatDay(signedOn, 'th', 'long'),
-    ...sumStatementTotals(figures, t),
-    leftOut: figures.leftOut ? sumResultsByStatementColumn(figures.leftOut) : null,
-    removed: figures.removals.map((removal) => buildRemovedBreachRow(removal, 'th')),
     blocks: toBlockViews([...summary, ...details]),
     annex: toBlockViews(annex),
   }

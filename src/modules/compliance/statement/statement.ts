@@ -151,8 +151,8 @@ export const splitTalliesByYear = ({tallies}: StatementFigures) => ({
 })
 
 /**
- * Sums the results over all rules, for API clients. No page prints `total`, because one large salary or appraisal round
- * would dominate it.
+ * Sums the results over all rules, for the statement's workbook. The printed statement omits `total`, because one large
+ * salary or appraisal round would dominate it.
  */
 export function sumStatementTotals(figures: StatementFigures, t: Translate) {
   const {ofYear, olderOpen, olderPast} = splitTalliesByYear(figures)

@@ -9,6 +9,7 @@ import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 import {setUpAuditInFieldwork} from '../../../support/modules/audit/findings.ts'
+import {readStatementWorkbook} from '../../../support/modules/compliance/statement.ts'
 import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {describeChangedPages, snapshotAllPages} from '../../../support/modules/integrity/traces.ts'
 import {confirmAsSecondPerson} from '../../../support/modules/personnel/comparison.ts'
@@ -216,7 +217,7 @@ test('work on a breach in a confidential case is hidden from outsiders and left 
   }
   const both = await colleague('สอง หน้าที่', ['auditor', 'hr-head'])
   await runComplianceCheck(deps)
-  const {total} = await read(head, `${statement}/print`)
+  const {total} = await readStatementWorkbook(head, `${statement}.xlsx`)
   const {id} = await docket()
   await runJobs(deps)
   const {items} = await read(both, '/compliance/results?outcome=breached')
@@ -228,7 +229,7 @@ test('work on a breach in a confidential case is hidden from outsiders and left 
   t.is((await head.postJson(`${result.href}/exception`, grounds)).status, 409)
   t.is((await fromPaper(head, result.href)).status, 303)
   t.deepEqual(describeChangedPages(before, await snapshotAllPages(outsiders, more, before)), [])
-  t.deepEqual((await read(head, `${statement}/print`)).total, total)
+  t.deepEqual((await readStatementWorkbook(head, `${statement}.xlsx`)).total, total)
   for (const query of ['', `?id=${result.id}`])
     t.false((await both.get(`/audit/findings/from-results${query}`)).text.includes(result.href))
 })
@@ -290,9 +291,9 @@ test('the annual compliance statement includes each result once in print, Word a
   await confirmAsSecondPerson(chief, await fromPaper(head, path, {untilOn: '2027-10-31'}))
   await changeOfficial(deps, chief.officialId, {retiresOn: '2060-10-01'})
   await runComplianceCheck(depsWithToday(deps, '2027-01-25'))
-  const {total} = await read(officer, `${statement}/print`)
+  const {total} = await readStatementWorkbook(officer, `${statement}.xlsx`)
   t.like(total, {checked: 2, met: 0, breached: 1, excepted: 1})
-  t.like((await read(official, `${statement}/print`)).total, {checked: 1, breached: 0, excepted: 1})
+  t.like((await readStatementWorkbook(official, `${statement}.xlsx`)).total, {checked: 1, breached: 0, excepted: 1})
   const file = async (end: string) =>
     (await fetch(head.url + statement + end, {headers: {cookie: officer.cookie ?? ''}})).bytes()
   t.regex(
@@ -304,7 +305,7 @@ test('the annual compliance statement includes each result once in print, Word a
     t.is((await head.get(`/compliance/years/${year}/statement/print`)).status, 404)
   const later = (await serve(t, depsWithToday(deps, '2027-10-05'))).as(officer.cookie)
   t.is((await later.post(`${path}/exception/end`, {reason: 'พ้นเหตุ'})).status, 303)
-  t.deepEqual((await read(later, `${statement}/print`)).total, total)
+  t.deepEqual((await readStatementWorkbook(later, `${statement}.xlsx`)).total, total)
   const {points} = (await read(later, '/compliance/years/2570')).trend
   t.like(points, [{day: '2027-01-15', count: 1}, {count: 1}, {day: '2027-01-29', count: 2}])
   t.is(points.at(-1).day, '2027-09-30')

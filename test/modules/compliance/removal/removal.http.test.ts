@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {findRootUnitId, runComplianceCheck} from '#modules/compliance'
 import {loadCheckState} from '#modules/compliance/check.store.ts'
-import type {StatementLine} from '#modules/compliance/statement/statement.ts'
 import {runJobs} from '#services/jobs'
 import {type Client, serve} from '../../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {extractErrorText} from '../../../support/modules/committee/meetings.ts'
+import {readStatementWorkbook} from '../../../support/modules/compliance/statement.ts'
 import {
   insertOfficialFromForm,
   postOfficialCorrection,
@@ -18,7 +18,7 @@ import {absenceRulePath, setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithoutRule, depsWithToday, insertCompliantOfficial} from '../support.ts'
 
 const statementPath = '/compliance/years/2570/statement/print'
-const statementFor = async (client: Client) => (await client.getJson(statementPath)).json()
+const statementFor = (client: Client) => readStatementWorkbook(client, '/compliance/years/2570/statement.xlsx')
 const removedFor = async (client: Client) => (await client.getJson('/compliance/years/2570/removed')).json().removed
 const probation = '/compliance/rules/civil-service/probation-evaluated'
 const unevaluated = {onProbationSince: '2026-06-01', probationEvaluations: 0}
@@ -50,7 +50,7 @@ test('ending a rule retroactively raises an alert, and lists the breach that dis
   t.regex((await removedFor(governor))[0].record, /นายทดลอง ทดสอบ.* · สำนักงานคลัง/)
   t.deepEqual((await statementFor(await as({roles: ['centre-officer']}))).removed, [])
   await approve(await save(`${change}/revocation`, {reason: 'ผิด'}))
-  t.regex((await statementFor(hr)).removed[0].cause, /กลับมานับอีก/)
+  t.regex((await statementFor(hr)).removed[0] ?? '', /กลับมานับอีก/)
 })
 
 test('a change cannot be signed once it would remove a breach that its memorandum does not name', async (t) => {
@@ -101,7 +101,7 @@ for (const [what, typed, cause, alerts] of [
     const answer = await postOfficialCorrection(hr, late, typed)
     t.is(answer.status, 303, String(extractErrorText(answer.text)))
     await runJobs(deps)
-    t.regex((await statementFor(hr)).removed[0].cause, cause)
+    t.regex((await statementFor(hr)).removed[0] ?? '', cause)
     t.deepEqual(
       (await readOpenAlerts(hr)).map(({id}) => id),
       [...alerts],
@@ -113,7 +113,7 @@ test('a breach that disappears because on-time evaluations are entered afterward
   for (const evaluatedOn of ['2026-09-01', '2026-12-01'])
     await createFormSubmitterForLink(t, hr, `/personnel/officials/${late}/probation-evaluation`).send({evaluatedOn})
   await runJobs(deps)
-  t.regex((await statementFor(hr)).removed[0].cause, /บันทึกเพิ่ม/)
+  t.regex((await statementFor(hr)).removed[0] ?? '', /บันทึกเพิ่ม/)
   t.deepEqual(await readOpenAlerts(hr), [])
 })
 
@@ -144,7 +144,7 @@ test('the statement lists every breach that a setting change removes from the ex
   const admin = client.as((await createTestPerson(deps, {roles: ['administrator'], unitId: null})).cookie)
   const raised = deps.db.selectFrom('alert').select('message').where('subject', 'in', ['Setting', 'Holiday', 'Check'])
   t.deepEqual(await raised.execute(), [])
-  const failed = ({total, olderOpen, olderPast}: Record<'total' | 'olderOpen' | 'olderPast', StatementLine>) =>
+  const failed = ({total, olderOpen, olderPast}: Awaited<ReturnType<typeof statementFor>>) =>
     total.breached + total.missed + total.excepted + olderOpen.checked + olderPast.checked
   const countBreaches = async () =>
     (await deps.db.selectFrom('ruleResult').select('id').where('outcome', '=', 'breached').execute()).length

@@ -15,6 +15,7 @@ import {
   postAcceptedForm,
   setUpMeetingForToday,
 } from '../../../support/modules/committee/meetings.ts'
+import {countPrintedChecks, readStatementWorkbook} from '../../../support/modules/compliance/statement.ts'
 import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {downloadWorkbookAsCsv} from '../../../support/modules/integrity/traces.ts'
 import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
@@ -29,6 +30,7 @@ const retirement = 'civil-service/retirement-date'
 const read = async (who: Client, path: string) => (await who.getJson(path)).json()
 const printed = async (who: Client, path: string) =>
   documentToPlainText(extractDocumentHtml((await who.get(path)).text))
+const totalOf = async (who: Client, workbook: string) => (await readStatementWorkbook(who, workbook)).total
 const wordText = async (who: Client, path: string) =>
   (await readWordXml(await downloadBytes(who, `${path}?as=word`))).replace(/<[^>]+>/g, '')
 
@@ -56,18 +58,21 @@ async function office(t: ExecutionContext) {
 test('everyone who may read the compliance statement sees the same figures, and other users get only an unsigned extract for their own scope', async (t) => {
   const {head, chief, governor, colleague} = await office(t)
   const path = `${year}/statement/print`
+  const workbook = `${year}/statement.xlsx`
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
-  t.like((await read(auditor, path)).total, {breached: 1, open: 1})
+  t.like(await totalOf(auditor, workbook), {breached: 1, open: 1})
   for (const who of [head, chief, governor]) {
     t.is(await printed(who, path), await printed(auditor, path))
     t.like(await read(who, path), {kind: 'statement'})
   }
   const outsider = await colleague('คน นอก', ['centre-officer'])
-  t.like(await read(outsider, path), {kind: 'extract', total: {breached: 0}})
+  t.like(await read(outsider, path), {kind: 'extract'})
+  t.like(await totalOf(outsider, workbook), {breached: 0})
   t.regex(await printed(outsider, path), /ไม่มีการลงนามรับรอง/)
-  t.regex((await downloadWorkbookAsCsv(outsider, `${year}/statement.xlsx`)).text, /ไม่มีการลงนามรับรอง/)
+  t.regex((await downloadWorkbookAsCsv(outsider, workbook)).text, /ไม่มีการลงนามรับรอง/)
   t.is((await read(outsider, year)).officeStatement, null)
-  t.like(await read(auditor, `${path}?scope=own`), {kind: 'extract', total: {breached: 0}})
+  t.like(await read(auditor, `${path}?scope=own`), {kind: 'extract'})
+  t.like(await totalOf(auditor, `${workbook}?scope=own`), {breached: 0})
 })
 
 test('the compliance statement names neither the official in breach nor their unit, even after the breach is removed', async (t) => {
@@ -78,7 +83,7 @@ test('the compliance statement names neither the official in breach nor their un
   await runComplianceCheck(later)
   const reader = (await serve(t, later)).as(head.cookie)
   const model = await read(reader, `${year}/statement/print`)
-  t.is(model.removed.length, 1)
+  t.regex(await printed(reader, `${year}/statement/print`), /พ้นจากการนับ 1 รายการ/)
   t.notRegex(
     JSON.stringify(model) + (await downloadWorkbookAsCsv(reader, `${year}/statement.xlsx`)).text,
     /จำเลย|สำนักงานคลัง/,
@@ -123,7 +128,8 @@ test('a signed compliance statement keeps its text and figures, lists difference
     t.deepEqual([page.status, await listHtmlValidationErrors(page.text)], [200, []], path)
   }
   t.is(await decide(await propose(second)), 303)
-  t.like(await read(head, `${year}/statement/print`), {editionName: 'ฉบับที่ 2', total: {breached: 2}})
+  t.like(await read(head, `${year}/statement/print`), {editionName: 'ฉบับที่ 2'})
+  t.like(await totalOf(head, `${year}/statement.xlsx`), {breached: 2})
   const superseded = await printed(head, `${first}/print`)
   t.true(superseded.endsWith(signed.trimStart()))
   for (const text of [
@@ -145,10 +151,10 @@ test('a returned statement shows live figures again, and a colleague can continu
   await deps.db.deleteFrom('roleGrant').where('accountId', '=', head.accountId).execute()
   await misdateRetirement()
   const successor = await colleague('สืบ ต่องาน', ['control-secretary'])
-  t.like((await read(successor, `${edition}/print`)).total, {breached: 1})
+  t.like(await totalOf(successor, `${edition}/export.xlsx`), {breached: 1})
   t.is(await decide(request, 'return'), 303)
   t.like(await read(successor, edition), {state: 'draft', notices: [{text: 'พิจารณาแล้ว'}]})
-  t.like((await read(successor, `${edition}/print`)).total, {breached: 2})
+  t.like(await totalOf(successor, `${edition}/export.xlsx`), {breached: 2})
   const again = await propose(edition, successor)
   t.is((await successor.post(`${again}/recall`, {reason: 'ขอแก้ไข', version: '1'})).status, 303)
   t.is(await save(`${edition}/withdrawal`, {reason: 'เริ่มใหม่'}, successor), year)
@@ -234,7 +240,7 @@ test('secret cases affect only the compliance statement’s annex, whose content
     await read(head, `${edition}/print`),
     await printed(chief, annex),
   ]
-  const secretCount = async () => (await read(head, annex)).total.checked
+  const secretCount = () => countPrintedChecks(head, annex)
   const before = await openPages()
   const countBefore = await secretCount()
   const {id, accusedIds} = await docket({}, [chief])
@@ -243,7 +249,7 @@ test('secret cases affect only the compliance statement’s annex, whose content
   const count = await secretCount()
   t.true(count > countBefore)
   t.is(await decide(await propose(edition)), 303)
-  t.is((await read(chief, annex)).total.checked, countBefore)
+  t.is(await countPrintedChecks(chief, annex), countBefore)
 
   const signed = await openPages()
   await docket({}, [chief])
@@ -273,7 +279,8 @@ test('a long absence and its disciplinary case count only in the secret annex', 
   t.deepEqual(await read(head, `${edition}/print`), before)
   const request = await propose(edition)
   t.true((await governor.get(request)).text.includes(`${edition}/annex/print`))
-  for (const who of [head, governor]) t.like((await read(who, `${edition}/annex/print`)).total, {breached: 1})
+  for (const who of [head, governor])
+    t.regex(await printed(who, `${edition}/annex/print`), /รวม 1 รายการ ได้แก่ ยังค้าง 1 รายการ/)
   await changeOfficial(deps, accused.officialId, {disciplinaryCaseOpenedOn: '2026-12-01'})
   await runComplianceCheck(deps)
   t.deepEqual((await read(head, edition)).differences, [])
@@ -328,7 +335,7 @@ test('a personnel order’s compliance results are included in the statement onl
   await deps.db.updateTable('personnelOrder').set({secret: 1}).execute()
   t.deepEqual(await tallies(), before)
   const edition = (await hr.post(begin, {})).location?.split('?')[0]
-  t.true((await read(hr, `${edition}/annex/print`)).total.checked > 0)
+  t.true((await countPrintedChecks(hr, `${edition}/annex/print`)) > 0)
 })
 
 /** The statement's figures after one meeting of a committee of this kind, which passed one resolution. */

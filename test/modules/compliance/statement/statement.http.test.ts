@@ -10,6 +10,7 @@ import {sumStatementTotals} from '#modules/compliance/statement/statement.ts'
 import {runJobs} from '#services/jobs'
 import {serve} from '../../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
+import {readStatementWorkbook} from '../../../support/modules/compliance/statement.ts'
 import {sendWithScan} from '../../../support/modules/performance/paper-rounds.ts'
 import {prefilledValues} from '../../../support/modules/personnel/official-form.ts'
 import {signedInClient} from '../../../support/people.ts'
@@ -17,6 +18,7 @@ import {setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial} from '../support.ts'
 
 const printed = (year: number) => `/compliance/years/${year}/statement/print`
+const workbook = (year: number) => `/compliance/years/${year}/statement.xlsx`
 
 async function example(t: ExecutionContext) {
   const deps = await createSeededTestDeps(t, exampleProvince)
@@ -54,14 +56,14 @@ test('the statement counts exactly the results that are not secret', async (t) =
 })
 
 test('a duty missed by 30 September is a breach of that fiscal year even if entered later, and appears in the next year as an older breach', async (t) => {
-  const {deps, treasury, absent, hr, model} = await setUpComplianceOffice(t)
+  const {deps, treasury, absent, hr} = await setUpComplianceOffice(t)
   await changeOfficial(deps, absent, {absentSince: null})
   const onProbation = (onProbationSince: string) =>
     insertCompliantOfficial(deps, treasury, {onProbationSince, probationEvaluations: 1})
   await onProbation('2027-03-30')
   async function statementOn(day: string, year: number) {
     await runComplianceCheck(depsWithToday(deps, day), {full: true})
-    return model(printed(year), (await serve(t, depsWithToday(deps, day))).as(hr.cookie))
+    return readStatementWorkbook((await serve(t, depsWithToday(deps, day))).as(hr.cookie), workbook(year))
   }
   const {total} = await statementOn('2027-09-30', 2570)
   t.true(total.due > 0)
@@ -70,7 +72,7 @@ test('a duty missed by 30 September is a breach of that fiscal year even if ente
   t.like(ended.total, {checked: total.checked + 1, due: 0, met: 0})
   t.is((await statementOn('2027-10-01', 2571)).olderOpen.checked, ended.total.checked)
   await changeOfficial(deps, late, {onProbationSince: null})
-  t.like((await statementOn('2027-10-05', 2570)).removed, [{removedOn: '2027-10-05'}])
+  t.regex((await statementOn('2027-10-05', 2570)).removed[0] ?? '', /เมื่อ 5 (ต\.ค\.|ตุลาคม) 2570/)
 })
 
 test('late corrective actions are attributed to the audited agency and listed with unfinished ones first, and the audit unit can assign them', async (t) => {
@@ -140,7 +142,7 @@ test('a statement limited to the user’s own scope says how many rules it omits
   t.regex((await chief.get(`${printed(2570)}?scope=own`)).text, /จึงไม่รวมเกณฑ์ \d+ ข้อ/)
   const ruleId = 'comptroller-general/finding-followed-up'
   const [{record}] = (await read(`/compliance/results?rule=${ruleId}`)).items
-  const before = await read(printed(2570))
+  const before = await readStatementWorkbook(chief, workbook(2570))
   const later = depsWithToday(deps, '2027-01-16')
   const then = (await serve(t, later)).as(chief.cookie)
   const openRounds = deps.db
@@ -158,7 +160,7 @@ test('a statement limited to the user’s own scope says how many rules it omits
     t.is((await then.post(`${record.href}/follow-ups`, typed)).status, 303)
     await runComplianceCheck(later)
   }
-  const after = (await then.getJson(printed(2570))).json()
+  const after = await readStatementWorkbook(then, workbook(2570))
   t.is(after.total.late + after.olderPast.late, before.total.late + before.olderPast.late + 1)
   t.deepEqual(after.removed, before.removed)
 })
