@@ -12,7 +12,7 @@ import {layOutDocument} from './layout/layout-thread.ts'
 import {showWithSignedCopies} from './original/copies.page.ts'
 import {buildSignedOriginalNotes, sendEditionScan} from './original/original.page.ts'
 import {findSignedOriginal} from './original/original.store.ts'
-import {canEditDocumentWording, canOpenEditionScan, modelWithRegistryNumber} from './original/original.ts'
+import {canEditDocumentWording, canOpenEditionScan} from './original/original.ts'
 import {editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 import {type DocumentPeriod, periodLabel} from './period.ts'
 import {escapeDocumentHtmlText} from './sheet-html.ts'
@@ -136,10 +136,10 @@ export async function showIssuedDocument(
   }
   const row = await loadDocumentEdition(deps.db, form.name, subjectId, edition.edition)
   if (as === 'scan') return sendEditionScan(ctx, deps, {template: form, row, author})
-  const original = await findSignedOriginal(deps.db, row.id)
   await yieldToEventLoop()
   const model = parseArchivedDocumentViewModel(row.model) as DocumentPage
-  if (isDocumentJsonRequested(ctx)) return show(ctx, deps, form.view, shown(modelWithRegistryNumber(model, original)))
+  if (isDocumentJsonRequested(ctx)) return show(ctx, deps, form.view, shown(model))
+  const original = await findSignedOriginal(deps.db, row.id)
   await yieldToEventLoop()
   const notes = [
     ...(await buildSignedOriginalNotes(ctx, deps, {template: form, row, author}, editions)),

@@ -60,14 +60,13 @@ async function issueMemorandum(
 
   const [form = ''] = /\/documents\/[\w/-]+\/originals\/1/.exec((await chief.client.get(print)).text) ?? []
   t.is((await auditor.client.get(form)).status, 403)
-  t.is((await readPageJson(chief, print)).letter, null)
+  t.notRegex(await fetchPrintedDocumentText(chief.client, print), /ที่ มห 0017\.6\/\d/)
   t.notRegex(await fetchPrintedDocumentText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
   const signed = {letter: 'มห 0017.6/4321', signedOn: '14/1/2570', signerChanges: 'ตัดย่อหน้าสุดท้าย'}
   await sendWithScan(t, chief, form, signed, print)
   t.regex(await fetchPrintedDocumentText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
-  t.regex(await fetchPrintedDocumentText(governor.client, print), /ที่ มห 0017\.6\/4321\s*วันที่ 14 มกราคม 2570/)
   for (const address of [print, `${request}/print`])
-    t.like(await readPageJson(governor, address), {letter: 'มห 0017.6/4321', date: '14 มกราคม พ.ศ. 2570'})
+    t.regex(await fetchPrintedDocumentText(governor.client, address), /ที่ มห 0017\.6\/4321\s*วันที่ 14 มกราคม 2570/)
   const file = await fetch(`${chief.client.url}${print}?as=word`, {headers: {cookie: chief.cookie}})
   t.regex((await readWordXml(await file.bytes())).replace(/<[^>]*>/g, ''), /0017\.6\/4321/)
 }

@@ -2,29 +2,16 @@
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {arabicDigits, type Day, daysBetween, formatDay, readThaiDate} from '#thai'
+import {arabicDigits, type Day, daysBetween, readThaiDate} from '#thai'
 import {hasSecrecyMark} from '../elements.ts'
 import {parseArchivedDocumentViewModel} from '../frozen-content.ts'
 import {issuedDocumentById} from '../issued.store.ts'
 import {extractRegistryNumbers} from '../layout/registry-number.ts'
 import {parseDocumentHtml} from '../sheet-html.ts'
-import type {IssuedDocumentTable, SignedOriginalTable} from '../tables.ts'
+import type {IssuedDocumentTable} from '../tables.ts'
 import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
 import {listWithheldPassages} from '../withheld.ts'
 import {findSignedOriginal, listRegistryNumbersInYear} from './original.store.ts'
-
-/** Adds the registry number and date to a view model, so that JSON clients get the same values as the print page. */
-export function modelWithRegistryNumber<Model extends object>(
-  model: Model,
-  original: SignedOriginalTable | undefined,
-): Model {
-  const {letter, signedOn} = original ?? {}
-  return {
-    ...model,
-    ...(letter && {letter}),
-    ...(signedOn && 'date' in model && {date: formatDay(signedOn, 'th', 'long')}),
-  }
-}
 
 /**
  * Returns the date printed in an archived document's letterhead. It can be earlier than the issue date: a memorandum
