@@ -115,7 +115,9 @@ export function buildGroupCountsTable<Row>(
   exportHref: string | undefined,
 ) {
   const {source, arrangement, linkTo, t} = view
-  const {countBy} = arrangement
+  const [column] = arrangement.countBy
+  const cross = buildCrossTables(view, rows, exportHref)
+  if (cross || !column) return {cross}
   const summed = listSummedColumns(source)
   const lineOf = (
     {count, sums}: RowGroupTotals,
@@ -128,28 +130,16 @@ export function buildGroupCountsTable<Row>(
     sums: summed.map((column, index) => formatSum(column, sums[index] ?? 0)),
     href: linkTo({countBy: [], selections}),
   })
-  type Line = ReturnType<typeof lineOf> & {level: string}
-  function linesOf(
-    parent: RowGroupTotals,
-    depth: number,
-    selections: ListSortGroupAndFilters<Row>['selections'],
-  ): Line[] {
-    const column = countBy[depth]
-    if (!column) return []
-    const level = countBy.length === 1 ? 'single' : depth === 0 ? 'group' : 'subgroup'
-    return parent.groups.flatMap((group) => {
-      const narrowed = [...selections.filter((other) => other.column !== column), {column, key: group.key}]
-      const line = {...lineOf(group, formatRowGroupLabel(column, group.key, t), narrowed), level}
-      return [line, ...linesOf(group, depth + 1, narrowed)]
-    })
-  }
-  const total = countRowsByGroup(rows, countBy, summed, source.recordIdOf)
+  const total = countRowsByGroup(rows, [column], summed, source.recordIdOf)
+  const otherSelections = arrangement.selections.filter((other) => other.column !== column)
   return {
-    heading: countBy.map(({label}) => label).join(' / '),
+    heading: column.label,
     sumHeadings: summed.map(({label}) => label),
-    lines: linesOf(total, 0, arrangement.selections),
+    lines: total.groups.map((group) =>
+      lineOf(group, formatRowGroupLabel(column, group.key, t), [...otherSelections, {column, key: group.key}]),
+    ),
     total: lineOf(total, t('list.total'), arrangement.selections),
-    cross: buildCrossTables(view, rows, exportHref),
+    cross,
   }
 }
 

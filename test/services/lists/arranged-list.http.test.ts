@@ -39,13 +39,14 @@ test('findings grouped by two columns show each group’s money owed, link to th
   const {auditor} = await threeFindings(t)
   const address = `${list}?origin=others&countBy=severity,dueOn`
   const page = await readPageJson(auditor, address)
-  t.like(page.counts.lines, [
-    {label: 'สูง', count: 2, sums: ['40,900']},
-    {label: 'ปีงบประมาณ 2570', count: 2},
-    {label: 'ต่ำ', count: 1, sums: ['0']},
-    {label: 'ปีงบประมาณ 2571', count: 1},
+  const [counts, owed] = page.counts.cross.tables
+  t.deepEqual(counts.columns, ['ปีงบประมาณ 2570', 'ปีงบประมาณ 2571', 'รวม'])
+  t.like(counts.lines, [
+    {label: 'สูง', cells: [{text: '2'}, {text: '0'}, {text: '2'}]},
+    {label: 'ต่ำ', cells: [{text: '0'}, {text: '1'}, {text: '1'}]},
   ])
-  const rows = await readPageJson(auditor, page.counts.lines[1].href)
+  t.like(owed.lines, [{cells: [{text: '40,900'}]}, {cells: [{text: '0'}, {text: '0'}]}])
+  const rows = await readPageJson(auditor, counts.lines[0].cells[0].href)
   t.deepEqual([titlesOf(rows), rows.total], [['ค่าเช่า', 'เงินยืม'], 2])
   t.is(rows.chips.length, 3)
   t.is((await auditor.client.get(address)).status, 200)

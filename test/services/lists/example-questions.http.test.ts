@@ -35,7 +35,8 @@ test('every list counted by two columns gives a table whose counts and totals li
     if (countable.length < 2 || page.items.length === 0) continue
     const href = withQuery(path, {countBy: countable.slice(-2).join()})
     t.regex((await client.get(href)).text, /list-cross/, href)
-    const {cross, total: grandTotal} = (await readPage(client, href)).counts
+    const {cross} = (await readPage(client, href)).counts
+    const grandTotal = (await readPage(client, withQuery(path, {countBy: countable.slice(-1).join()}))).counts.total
     const {lines, total, columns} = cross.tables[0] as {lines: Line[]; total: Line; columns: string[]}
     t.is(total.cells.at(-1)?.count, grandTotal.count, href)
     for (const cell of [...(lines[0]?.cells ?? []), ...total.cells.slice(0, 2)])

@@ -19,7 +19,6 @@ import {
   type Routes,
   show,
   translatorFor,
-  wantsJson,
   withQuery,
 } from '#web'
 import {buildFieldError} from '#web/fields'
@@ -75,15 +74,15 @@ import {
 const fields = {...leaveDayCalculatorFields, ...leaveKindFields}
 
 /**
- * Parses the query string of the leave day calculator. Invalid input throws for an API client, and is returned as field
- * errors for a full page. The live preview shows no errors, because a date may be only half typed.
+ * Parses the query string of the leave day calculator. Invalid input is returned as field errors for a full page. The
+ * live preview shows no errors, because a date may be only half typed.
  */
 function parseCountQuery(ctx: Ctx) {
   const query = parseQueryParams(ctx)
   try {
     return {input: ctx.querystring === '' ? null : parseFields(fields, query, validateLeaveDates), problems: []}
   } catch (error) {
-    if (!(error instanceof Refusal) || wantsJson(ctx)) throw error
+    if (!(error instanceof Refusal)) throw error
     return {input: null, problems: isHtmxRequest(ctx) ? [] : error.problems}
   }
 }
@@ -122,7 +121,7 @@ function countRoutes(router: Routes, deps: Deps): void {
       problems,
       t,
     )
-    const model = {...pageHead(t('leave.count.title')), daysCounted: counted, daysInARow: inARow, count, form}
+    const model = {...pageHead(t('leave.count.title')), count, form}
     show(ctx, deps, 'personnel/leave/count', model, problems.length > 0 ? 422 : 200)
   })
 }

@@ -39,8 +39,8 @@ const balance = async (client: Client, id: string, kind: string, year = 2570) =>
 test('the days deducted from the leave allowance and the consecutive days of absence match hand-calculated examples', async (t) => {
   const {self} = await setUpOfficeForLeaveTests(t)
   async function count(query: string) {
-    const {daysCounted, daysInARow} = await read(self, `${base}/count?kind=${query}`)
-    return [daysCounted, daysInARow]
+    const {text} = await self.get(`${base}/count?kind=${query}`)
+    return /นับเป็นวันลา ([\d.]+) วัน \(ติดต่อกัน ([\d.]+) วัน\)/.exec(text)?.slice(1).map(Number)
   }
   t.deepEqual(await count('vacation&from=2027-04-09&to=2027-04-19'), [4, 11])
   t.deepEqual(await count('sick&from=2027-03-29&to=2027-04-02&endsAtNoon=yes'), [4.5, 4.5])
@@ -48,7 +48,7 @@ test('the days deducted from the leave allowance and the consecutive days of abs
   t.deepEqual(await count('personal&from=2027-04-09&to=2027-04-12&startsAtNoon=yes&endsAtNoon=yes'), [1, 3])
   t.deepEqual(await count('paternity&from=2027-04-09&to=2027-04-19'), [4, 11])
   t.deepEqual(await count('ordination&from=2027-04-09&to=2027-04-19'), [11, 11])
-  t.deepEqual(await count('sick&from=2040-04-09&to=2040-04-10'), [null, 2], 'a year without holidays')
+  t.regex((await read(self, `${base}/count?kind=sick&from=2040-04-09&to=2040-04-10`)).count.title, /วันหยุด/)
   for (const [query, field] of [
     ['holiday&from=2027-04-09', 'kind'],
     ['sick&from=2027-02-30', 'from'],
@@ -56,8 +56,9 @@ test('the days deducted from the leave allowance and the consecutive days of abs
     ['sick&from=2027-04-09&to=2057-04-08', 'to'],
     ['sick&from=2027-04-09&startsAtNoon=yes&endsAtNoon=yes', 'endsAtNoon'],
   ] as const) {
-    await refused(t, self.getJson(`${base}/count?kind=${query}`), field, /./)
-    t.is((await self.get(`${base}/count?kind=${query}`)).status, 422)
+    const {status, text} = await self.get(`${base}/count?kind=${query}`)
+    t.is(status, 422)
+    t.regex(text, new RegExp(`href="#[\\w-]*${field}"`))
     t.is((await self.get(`${base}/count?kind=${query}`, {'hx-request': 'true'})).status, 200, 'half typed')
   }
 })
