@@ -64,8 +64,8 @@ export async function reopenAgendaItem(
 
 /**
  * Undoes a meeting's end, failure or cancellation, restoring its attendance and undecided items.
- * Sent minutes return to draft. The menu offers this only for a failed or cancelled meeting, but an API client can also
- * reopen a meeting that has ended.
+ * Sent minutes return to draft. The menu offers this only for a failed or cancelled meeting, but the API's operation
+ * `POST /meetings/:id/reopening` also reopens a meeting that has ended.
  * @throws Refusal conflict
  */
 export const meetingEndWithdrawal = meetings.withdrawal({

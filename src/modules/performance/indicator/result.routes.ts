@@ -90,8 +90,8 @@ export function indicatorResultRoutes(router: Routes, deps: Deps): void {
     version: ({result}) => result?.version ?? 0,
     async page(record, t, ctx) {
       // Check that the period exists here rather than in `load`, which also runs for submissions. An unsigned agreement
-      // has no periods yet, and an API client that posts a result should be told that the agreement is unsigned instead
-      // of getting not-found.
+      // has no periods yet, and a user who submits a result should be told that the agreement is unsigned instead of
+      // getting not-found.
       if (!(await listAgreementReports(deps.db, record.agreement.id)).some(({period}) => period === record.period))
         throw notFound()
       return buildResultFormHeader(record, {ability: ctx.state.caller.ability, t})

@@ -1,7 +1,7 @@
 // Moves an engagement to its next status. A step cannot skip a status, bypass a precondition, or be dated before the
 // previous step.
-// `advanceEngagement` is the only way forward. It checks the gate inside the transaction, so pages and API clients get
-// the same result.
+// `advanceEngagement` is the only way forward. It checks the gate inside the transaction, so every form that moves
+// an engagement applies the same checks.
 
 import type {Deps, NewEvent, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalidField, orNotFound, Refusal} from '#lib'
