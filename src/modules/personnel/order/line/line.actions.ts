@@ -39,12 +39,19 @@ export async function addOrderLine(tx: Tx, orderId: string, input: OrderLineInpu
   }
 }
 
-export const rewriteOrderLine = (
+/** Replaces an entry. It keeps the two answers that only the form for the rules' facts asks for. */
+export function rewriteOrderLine(
   tx: Tx,
   {unitId}: OrderTable,
   line: OrderLineTable,
   {id, backId, ...row}: OrderLineTable,
-) => orderLines.change(tx, line, row, 'line-changed', {unitId, after: {officialId: line.officialId}})
+) {
+  const facts = {
+    administration: row.administration ?? line.administration,
+    lowerLevel: row.lowerLevel ?? line.lowerLevel,
+  }
+  return orderLines.change(tx, line, {...row, ...facts}, 'line-changed', {unitId, after: {officialId: line.officialId}})
+}
 
 /** The types of personnel order in which an entry only names the official, with no other details to fill in. */
 const kindsWithoutChanges: readonly OrderKind[] = [

@@ -155,3 +155,17 @@ test('a backdated resignation letter appears in the auditors’ list of backdate
   const mistyped = {...(await answers(hr, place)), submittedOn: '10/1/2569', confirmed: 'none'}
   t.regex((await hr.post(place, mistyped)).text, /เดือนและปีถูกต้องหรือไม่/)
 })
+
+test('changing an entry keeps the answers that were given on the form for the rules’ facts', async (t) => {
+  const all = await house(t)
+  const {deps, hr} = all
+  const entry = {...line, toPositionLevel: 'ปฏิบัติการ', toPositionTitle: 'นักวิชาการ'}
+  const order = await drafted(all, {kind: 'relocate'}, entry)
+  const stored = () => deps.db.selectFrom('personnelOrderLine').selectAll().executeTakeFirstOrThrow()
+  const {id} = await stored()
+  const place = `/personnel/orders/lines/${id}/facts`
+  const facts = {administration: 'provincial', lowerLevel: 'no'}
+  t.is((await hr.post(place, {...(await answers(hr, place)), ...facts})).status, 303)
+  t.is((await hr.post(`${order}/lines/${id}/change`, {...entry, toPositionNumber: '7777'})).status, 303)
+  t.like(await stored(), {toPositionNumber: '7777', administration: 'provincial', lowerLevel: 0})
+})
