@@ -312,7 +312,9 @@ test('an agency’s assessment names its head, or whoever acts for the head', as
   t.true((await print(first.head.client, path)).includes(acting))
   const paper = {doneOn: '20/11/2569', paperNumber: 'มห 1/1', signer: deputyName}
   t.is((await submitWithScan(secretary.client, `${first.own}/from-paper`, paper)).status, 303)
-  t.like((await readPageJson(secretary, path)).leaves[0].signature, deputySignature('acting-for'))
+  const archived = deps.db.selectFrom('issuedPaper').select('model').where('subjectId', '=', idFromPath(first.own))
+  const {leaves} = JSON.parse((await archived.executeTakeFirstOrThrow()).model)
+  t.like(leaves[0].signature, deputySignature('acting-for'))
 })
 
 test('the draft of a PMQA assessment follows the mandates', async (t) => {

@@ -13,7 +13,6 @@ import {parseIncreaseFigures} from './increase/increase.ts'
 import {loadOrderPresenter, orderItem} from './list/list.api.ts'
 import {listOrderLines, officialsByIds, orders} from './order.store.ts'
 import {orderKinds, ordersPath} from './order.ts'
-import {canSeeOfficialSalary} from './page/line.page.ts'
 import {parseRenewalDetails} from './renewal/renewal.ts'
 import type {OrderLineTable} from './tables.ts'
 
@@ -71,7 +70,7 @@ function presentLine(line: OrderLineTable, row: OfficialRow | undefined, ability
       agencies: granted.agencies,
     },
     ...(row &&
-      canSeeOfficialSalary(ability, row) && {
+      can(ability, 'read', 'Official', row, 'salary') && {
         toSalary: output.toBaht(line.toSalary),
         specialPay: output.toBaht(parseIncreaseFigures(line)?.specialPay || null),
       }),

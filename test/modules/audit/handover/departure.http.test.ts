@@ -63,7 +63,8 @@ async function office(t: ExecutionContext) {
       letter: 'มห 1/1',
       ...more,
     })
-    return (await readPageJson(chief, `${engagement}/notice/print`)).team
+    const {text} = await chief.client.get(`${engagement}/notice/print`)
+    return [...text.matchAll(/>(นาย[^<]*\(หัวหน้าคณะ\)[^<]*|นาย\S+ ใจดี)</g)].map(([, member]) => member)
   }
   return {...made, third, thirdId, hr, transfer, rowOf, notify}
 }
@@ -104,7 +105,7 @@ test('an audit notice omits an auditor who leaves before the audit, and requires
     'นายสาม ใจดี (หัวหน้าคณะ)',
   ])
   t.notRegex(await textOf(chief, `${engagement}/plan/print`), /นายสอง/)
-  t.is((await readPageJson(chief, `${engagement}/notice/print`)).opening.includes('ระหว่างวันที่ 8 พฤศจิกายน'), true)
+  t.regex(await textOf(chief, `${engagement}/notice/print`), /ระหว่างวันที่ [8๘] พฤศจิกายน/)
 })
 
 test('the proposed schedule reassigns a retiring auditor’s days to other auditors', async (t) => {

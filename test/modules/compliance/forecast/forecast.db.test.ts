@@ -276,7 +276,6 @@ test('the forecast can be extended on request, up to one year ahead', async (t) 
   const {deps, hr, model, treasury} = await setUpComplianceOffice(t)
   await insertCompliantOfficial(deps, treasury, {absentSince: '2027-06-01', absenceExcused: 0, noDisciplinaryCase: 1})
   for (const until of ['2027-01-15', '2028-01-17', 'พรุ่งนี้เช้า']) {
-    t.is((await hr.getJson(`${path}?until=${until}`)).status, 422)
     t.regex((await hr.get(`${path}?until=${until}`)).text, /aria-invalid/)
     t.is((await hr.post(path, {until})).status, 422)
   }

@@ -139,7 +139,8 @@ async function openStaffList(request: ApiRequest<typeof query>) {
 
   async function readIndexedPage() {
     const {rows, total, earlier, later} = await loadUsualOfficialListPage(deps, ability, sent, moment)
-    const [first, last] = [rows[0], rows.at(-1)]
+    const first = rows[0]
+    const last = rows.at(-1)
     const others = [...new URLSearchParams(ctx.querystring)].filter(([name]) => !['after', 'before'].includes(name))
     if (earlier && first) previous = withQuery(officialsPath, [...others, ['before', encodeOfficialListCursor(first)]])
     isIndexed = true

@@ -362,7 +362,7 @@ test('scheduled audit days that pass without work must be scheduled again, and t
   const notice = {fromDay: '13/12/2570', toDay: '17/12/2570', scope: 'สัญญา', letter: 'มห 1/2', notify: 'yes'}
   await submit(t, chief, `${engagement}/preparation`, notice)
   t.is(await left(), 25)
-  t.regex((await readPageJson(chief, `${engagement}/notice/print`)).opening, /ระหว่างวันที่ 13/)
+  t.regex((await readPageJson(chief, `${engagement}/notice/print`)).document.opening, /ระหว่างวันที่ 13/)
 })
 
 test('a repeat audit reuses the previous scope and work programme, even under a different name', async (t) => {
