@@ -2,9 +2,8 @@
 import {z} from 'zod'
 import {translator} from '#core'
 import {type Rule, ruleAuthorities, ruleOutcomes, ruleSeverities} from '#core/rules'
-import {invalidField} from '#lib'
 import {loadUnitChoices} from '#modules/personnel'
-import {type ApiRequest, apiPageSize, cursorParameter, input, listOperation, output, readOperation} from '#services/api'
+import {type ApiRequest, apiPageSize, input, listOperation, output, readOperation} from '#services/api'
 import {compliancePaths} from './addresses.ts'
 import {
   breachCoveredByExceptionCondition,
@@ -116,7 +115,7 @@ const query = {
   rounds: input.choice(['once']).optional().describe('Only one missed round of a repeating duty for each record.'),
   rule: input.text(255).optional().describe('As `rule.id` of an item.'),
   subject: input.text(255).optional().describe('As `record.subject` of an item.'),
-  after: cursorParameter,
+  after: input.cursor((after) => parseResultCursor({after})),
 }
 
 const listEnglishOptions = ({deps, ability}: ApiRequest) =>
@@ -128,7 +127,6 @@ async function openResultList({deps, ability, lang, today, query: sent}: ApiRequ
   const filter = parseResultFilter(sent, reading.catalogue)
   const params = toResultListQuery(filter, deps)
   const from = parseResultCursor(sent)
-  if (sent.after && !from) throw invalidField('after', 'api.unknown.value')
   const readable = await buildVisibleCurrentResultsCondition(db, deps, ability)
   const open = narrowVisibleResults(readable, openToTokensCondition(db, deps))
   const visible = filter.excepted ? breachCoveredByExceptionCondition(open, today) : open

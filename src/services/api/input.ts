@@ -28,7 +28,17 @@ const scalar = <Schema extends z.ZodType>(
 
 /** A text. A number is read as its digits, as a position number often is sent. */
 export const text = (max: number) =>
-  z.preprocess((value) => (typeof value === 'number' ? String(value) : value), z.string('api.expected.text').max(max))
+  z.preprocess(
+    (value) => (typeof value === 'number' ? String(value) : value),
+    z.string('api.expected.text').max(max, 'form.tooLong'),
+  )
+
+/** A parameter that says where a page of a list begins. `parse` gives a falsy value for one that the list never gave. */
+export const cursor = (parse: (sent: string) => unknown) =>
+  text(600)
+    .refine(parse, 'api.unknown.value')
+    .optional()
+    .describe('Where the page begins. Do not make it: follow `next`.')
 
 export const id = z.string('api.expected.id').regex(idPattern, 'api.expected.id')
 

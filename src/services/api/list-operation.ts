@@ -1,6 +1,6 @@
 // A list for programs. It sorts, counts and selects by the same columns as the list's page, and pages with `next`.
 import {z} from 'zod'
-import {invalid, type Problem} from '#lib'
+import {invalid, invalidField, type Problem} from '#lib'
 import {arrangeListRows, type ListSource} from '#services/lists'
 import {withQuery} from '#web'
 import {type ChangeSource, changesAnswer, changesQuery, readChangesPage} from './changes.ts'
@@ -49,12 +49,6 @@ type ListOperation<Row, Query extends Shape, Item extends z.ZodType, More extend
 
 /** The number of items on a page, unless `readPage` has its own. */
 export const apiPageSize = 100
-
-/** The schema of a parameter that says where a page begins. */
-export const cursorParameter = input
-  .text(600)
-  .optional()
-  .describe('Where the page begins. Do not make it: follow `next`.')
 
 function buildColumnParameters({sort = [], count = [], dates = []}: ColumnNames): Shape {
   const sortKeys = sort.flatMap((name) => [name, `-${name}`])
@@ -127,11 +121,13 @@ export function listOperation<
       next: linkTo(next),
       total,
       ...(columns.count && {counts: null}),
-      ...(changes && {removed: [], nextChangedSince: null, restoredAt: null}),
+      ...(changes && {removed: [], nextChangedSince: null, isFullCopy: false}),
       ...more,
     })
+    if (query.afterChange && !query.changedSince) throw invalidField('changedSince', 'form.required')
     if (changes && query.changedSince) {
-      if (arranging.length > 0) throw invalid(arranging.map((field) => ({field, message: {key: 'api.notWithChanges'}})))
+      const refused = [...arranging, ...['skip', ...cursors.map(String)].filter((name) => query[name] !== undefined)]
+      if (refused.length > 0) throw invalid(refused.map((field) => ({field, message: {key: 'api.notWithChanges'}})))
       const readRows = list.readRows ?? ((ids) => pickRows(list.source, ids))
       const {page, ...more} = await readChangesPage(request, changes, readRows)
       return respond(page, more)

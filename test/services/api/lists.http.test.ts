@@ -71,6 +71,8 @@ once(
       t.deepEqual(await refused('skipp=1'), {skipp: 'This name is unknown. Did you mean “skip”?'}, path)
       t.deepEqual(await refused('skip=0&skip=1'), {skip: 'Send this parameter only once.'}, path)
       for (const {name = '', schema} of parameters) {
+        if (['after', 'before', 'afterChange'].includes(name))
+          t.deepEqual(Object.keys((await refused(`${name}=${'x'.repeat(60)}`)) ?? {}), [name], path)
         if (name.startsWith('from.')) t.is(await refused(`${name}=2026-10-01`), undefined, `${path} ${name}`)
         if (!schema?.enum || name === 'sort') continue
         t.deepEqual(Object.keys((await refused(`${name}=no-such-value`)) ?? {}), [name], path)
@@ -93,6 +95,7 @@ once('with an early `changedSince`, a list gives all its records, and with a lat
     t.deepEqual(missing, [], path)
     t.true(copy.every(({nextChangedSince}) => nextChangedSince === copy[0].nextChangedSince))
     t.true(copy[0].nextChangedSince < deps.clock.now())
+    t.false((await program.get(`${path}?changedSince=${copy[0].nextChangedSince}`)).json().isFullCopy, path)
     t.like((await program.get(`${path}?changedSince=2099-01-01T07:00:00+07:00`)).json(), {items: [], removed: []})
     for (const wrong of ['yesterday', '2027-01-01T10:00', '2570-01-01', '2027-02-30'])
       t.deepEqual(Object.keys((await program.get(`${path}?changedSince=${wrong}`)).json().error.fields), [

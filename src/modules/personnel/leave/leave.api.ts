@@ -101,7 +101,10 @@ const listLeaveOperation = listOperation({
   choices: {unit: loadUnitChoices},
   cursors: ['after'],
   item: leaveItem,
-  changes: ({deps, ability}, since) => listChangedLeaveIds(deps.db, ability, since),
+  changes: {
+    permissions: ['OfficialLeave'],
+    listIds: ({deps, ability}, since) => listChangedLeaveIds(deps.db, ability, since),
+  },
   async open({deps: {db}, ability, query: {unit, after, ...only}}) {
     if (!canSome(ability, 'read', 'OfficialLeave')) throw notFound()
     const filter = {...only, unitIds: unit ? listUnitAndSubunitIds(await unitDirectory(db), unit) : undefined}

@@ -1,7 +1,7 @@
 // The API operations that read one order and draft one. Proposing, numbering and issuing are left to people.
 import {z} from 'zod'
-import {type Ability, approverOffices, can} from '#core'
-import {orNotFound} from '#lib'
+import {type Ability, approverOffices, can, canSome} from '#core'
+import {invalidField, orNotFound} from '#lib'
 import {type ApiRequest, formOperation, input, output, readOperation} from '#services/api'
 import {fullName} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -10,6 +10,7 @@ import {parseGrantedAuthority} from './acting/acting.ts'
 import {findUndoingOrders} from './effect/effect.replaced.store.ts'
 import {redactOrderPreamble} from './hidden-pay.ts'
 import {parseIncreaseFigures} from './increase/increase.ts'
+import {findOfficialForOrder} from './line/line.store.ts'
 import {loadOrderPresenter, orderItem} from './list/list.api.ts'
 import {listOrderLines, officialsByIds, orders} from './order.store.ts'
 import {orderKinds, ordersPath} from './order.ts'
@@ -157,6 +158,13 @@ const draftOrder = formOperation({
   },
   creates: true,
   answer: order,
+  // The form cannot be opened for an official whom it does not offer.
+  async form({deps, ability}, {officialId}) {
+    const isChecked = typeof officialId === 'string' && officialId !== '' && canSome(ability, 'draft', 'Order')
+    if (isChecked && !(await findOfficialForOrder(deps.db, ability, officialId)))
+      throw invalidField('officialId', 'api.unknown.value')
+    return ordersPath
+  },
   // The form proposes a copy and a resolution to cite. A program has seen neither proposal.
   toForm: (body) => ({...body, copyOriginal: body.copyOriginal ?? false, resolutionId: null}),
   check: ({kind, copyOriginal}) =>

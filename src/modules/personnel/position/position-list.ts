@@ -1,5 +1,6 @@
 // The filter and sort order of the position list, parsed from the URL's query parameters.
 
+import {idPattern} from '#lib'
 import {choiceFilter, choiceFilters, readFilters} from '#web/fields'
 import type {OfficialListParams} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
@@ -62,5 +63,5 @@ export const encodeKeysetCursor = ({key, id}: KeysetCursor): string => Buffer.fr
 /** Decodes a pagination cursor from the URL. Returns null if it is missing or malformed. */
 export function decodeKeysetCursor(cursor: string | undefined): KeysetCursor | null {
   const text = Buffer.from((cursor ?? '').slice(0, 512), 'base64url').toString('latin1')
-  return text.length < 26 ? null : {id: text.slice(0, 26), key: text.slice(26)}
+  return idPattern.test(text.slice(0, 26)) ? {id: text.slice(0, 26), key: text.slice(26)} : null
 }

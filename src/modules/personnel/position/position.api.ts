@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import {canSome} from '#core'
 import {notFound} from '#lib'
-import {type ApiRequest, apiPageSize, cursorParameter, input, listOperation, output} from '#services/api'
+import {type ApiRequest, apiPageSize, input, listOperation, output} from '#services/api'
 import type {ListSource} from '#services/lists'
 import {formatDay, fullName} from '#thai'
 import {toUntranslatedOptions} from '#web'
@@ -102,7 +102,7 @@ export const listPositionsOperation = listOperation({
     level: input.choice(positionLevels).optional().describe('The lowest or highest level.'),
     state: input.choice(positionOccupancyStatuses, 'position.state').optional().describe('As `occupancy` of an item.'),
     order: input.choice(positionSortOrders).optional().describe('The order of the rows. The default is by number.'),
-    after: cursorParameter,
+    after: input.cursor(decodeKeysetCursor),
   },
   choices: {
     unit: loadUnitChoices,

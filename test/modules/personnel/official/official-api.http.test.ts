@@ -82,7 +82,7 @@ test('`changedSince` gives a changed official, and names one who moved away or w
   )
 })
 
-test('changes come in pages that hold each official once, and a restore since then is reported', async (t) => {
+test('changes come in pages that hold each official once, and all come again after a restore', async (t) => {
   const {deps, program} = await openOffice(t)
   const {db} = deps
   const model = await db.selectFrom('official').selectAll().executeTakeFirstOrThrow()
@@ -95,13 +95,73 @@ test('changes come in pages that hold each official once, and a restore since th
   const pages = await readAllPages(program, `${officials}?changedSince=2000-01-01`)
   const stored = pluckIds(await db.selectFrom('official').select('id').execute())
   t.deepEqual(pages.flatMap(({items}) => pluckIds(items)).sort(), stored.sort())
-  t.like(pages, {length: 6, 5: {nextChangedSince: pages[0].nextChangedSince, restoredAt: null}})
+  t.like(pages, {length: 6, 5: {nextChangedSince: pages[0].nextChangedSince, isFullCopy: false}})
   t.deepEqual(pluckIds((await program.get(pages[0].next)).json().items), pluckIds(pages[1].items), 'after the reading')
   const event = await db.selectFrom('event').selectAll().executeTakeFirstOrThrow()
   await db
     .insertInto('event')
     .values({...event, id: newId(), type: 'backup.file.restored'})
     .execute()
-  t.truthy((await program.get(`${officials}?changedSince=${pages[0].nextChangedSince}`)).json().restoredAt)
-  t.is((await program.get(`${officials}?changedSince=2099-01-01`)).json().restoredAt, null)
+  const later = pages[0].nextChangedSince.replace(/^\d{4}/, '2099')
+  const again = await readAllPages(program, `${officials}?changedSince=${later}`)
+  t.like(again, {length: 6, 0: {isFullCopy: true}, 5: {isFullCopy: true}})
+  const afterwards = again[5].nextChangedSince.replace(/^\d{4}/, '2099')
+  for (const since of [afterwards, '2099-01-01'])
+    t.like((await program.get(`${officials}?changedSince=${since}`)).json(), {isFullCopy: false, next: null})
+  t.true((await program.get(`${officials}?changedSince=2020-01-01`)).json().isFullCopy)
+})
+
+test('a program gets a full copy when a unit has left its reach', async (t) => {
+  const {deps, nobody, hr, program} = await openOffice(t)
+  const {id, unitId} = await deps.db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select(['official.id', 'unitId'])
+    .where('unit.name', 'like', 'กลุ่ม%')
+    .executeTakeFirstOrThrow()
+  const units = (await readAllPages(program, '/personnel/units')).flatMap(({items}) => items)
+  const {parentId} = units.find((unit) => unit.id === unitId)
+  const other = units.find((unit) => unit.id !== parentId && /^สำนักงาน.+จังหวัดมุกดาหาร$/.test(unit.name))
+  const {cookie} = await createTestPerson(deps, {roles: ['agency-hr-clerk'], unitId: parentId})
+  const clerk = await createApiClient(nobody.as(cookie))
+  const read = async (since: string) => (await clerk.get(`${officials}?changedSince=${since}`)).json()
+  const first = await read('2000-01-01')
+  t.true(pluckIds(first.items).includes(id))
+  t.false((await read(first.nextChangedSince)).isFullCopy)
+  const placing = `/personnel/units/${unitId}/placing`
+  const {version} = (await hr.getJson(placing)).json().form
+  t.is((await hr.post(placing, {version: String(version), parentId: other.id, since: '2027-01-04'})).status, 303)
+  const second = await read(first.nextChangedSince)
+  t.deepEqual([second.isFullCopy, pluckIds(second.items).includes(id)], [true, false])
+  t.false((await read(second.nextChangedSince)).isFullCopy)
+})
+
+test('a new entry in a file, such as a training, is a change of its official', async (t) => {
+  const {deps, hr, program} = await openOffice(t)
+  const [{id}] = (await program.get(`${officials}?status=in-service`)).json().items
+  const since = addMs(deps.clock.now(), 1)
+  const isChanged = async () =>
+    (await readAllPages(program, `${officials}?changedSince=${since}`)).some(({items}) => pluckIds(items).includes(id))
+  t.false(await isChanged())
+  const entry = {course: 'การพัสดุ', trainingKind: 'course', validFrom: '2026-12-01'}
+  t.is((await hr.post(`${officials}/${id}/entries/training`, entry)).status, 303)
+  t.true(await isChanged())
+})
+
+test('a correction asks before it drops a probation or replaces a retirement date that was entered by hand', async (t) => {
+  const {deps, program} = await openOffice(t)
+  const {unitId} = await deps.db.selectFrom('official').select('unitId').executeTakeFirstOrThrow()
+  const {id} = (await program.postJson(officials, newOfficialInput(8902, unitId))).json()
+  const correct = (fields: object) => program.postJson(`${officials}/${id}/correction`, {reason: 'พิมพ์ผิด', ...fields})
+  t.is((await correct({birthDate: '1986-03-05'})).status, 200)
+  t.is((await correct({retiresOn: '2050-10-01', onProbationSince: '2026-12-01'})).status, 200)
+  for (const fields of [
+    {birthDate: '1987-03-05'},
+    {personnelType: 'Government employee', postingManner: 'correction'},
+  ]) {
+    const asked = await correct(fields)
+    t.like(asked.json().error.questions, [{field: Object.keys(fields)[0]}])
+    t.is((await correct({...fields, answers: answerAll(asked)})).status, 200)
+  }
+  t.like((await program.get(`${officials}/${id}`)).json(), {retiresOn: '2047-10-01', onProbationSince: null})
 })

@@ -34,6 +34,7 @@ test('a program drafts an order with the checks and questions of the form, and a
   const refused = async (fields: object) =>
     Object.keys((await program.postJson(orders, {...heading, officialId: official.id, ...fields})).json().error.fields)
   t.deepEqual(await refused({kind: 'salary'}), ['toSalary'])
+  t.deepEqual(await refused({kind: 'resign', officialId: treasury}), ['officialId'])
   t.deepEqual(await refused({kind: 'resign', toSalary: 26_000}), ['toSalary'])
   t.deepEqual(await refused({kind: 'resign', copyOriginal: true}), ['copyOriginal'])
   const typo = {...heading, kind: 'salary', officialId: official.id, toSalary: 260_000}

@@ -1,7 +1,7 @@
 // The staff list for programs. Unlike the page, it includes former officials unless `status` is given.
 import {z} from 'zod'
 import {invalid} from '#lib'
-import {type ApiRequest, cursorParameter, input, listOperation, output} from '#services/api'
+import {type ApiRequest, input, listOperation, output} from '#services/api'
 import {hiddenValue} from '#services/lists'
 import {withQuery} from '#web'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
@@ -24,7 +24,7 @@ import {listChangedOfficialIds} from './list.changes.store.ts'
 import {createStaffListSource} from './list.details.ts'
 import {buildOfficialListItem} from './list.page.ts'
 import {listMovedOutNotes, loadUsualOfficialListPage} from './list.read.ts'
-import {encodeOfficialListCursor} from './list.ts'
+import {encodeOfficialListCursor, parseOfficialListCursor} from './list.ts'
 
 const {text} = output
 
@@ -71,8 +71,8 @@ const query = {
   columns: input.commaList(input.choice(extraColumns)).optional().describe('Further values to give in `cells`.'),
   ...Object.fromEntries(Object.entries(rosterFilters).map(([name, [, schema]]) => [name, schema])),
   agency: input.id.optional().describe('An agency.'),
-  after: cursorParameter,
-  before: cursorParameter,
+  after: input.cursor((after) => parseOfficialListCursor({after}).from),
+  before: input.cursor((after) => parseOfficialListCursor({after}).from),
 }
 
 const column = z.object({name: text.describe('Its name, as `columns` takes it.'), label: text.describe('Its heading.')})
@@ -211,6 +211,9 @@ export const listOfficials = listOperation({
     notes: z.array(text).describe('Remarks on how the further columns are calculated, and on who is missing.'),
     previous: output.href.nullable().describe('The path of the page before, in the order of names; else null.'),
   },
-  changes: ({deps, ability, today}, since) => listChangedOfficialIds(deps.db, ability, since, today),
+  changes: {
+    permissions: ['Official'],
+    listIds: ({deps, ability, today}, since) => listChangedOfficialIds(deps.db, ability, since, today),
+  },
   open: openStaffList,
 })

@@ -10,13 +10,19 @@ import {listUnitAndSubunitIds} from './list.ts'
  * includes merged, voided and deleted files.
  */
 export async function listChangedOfficialIds(db: Reader, ability: Ability, since: string, today: Day) {
-  const events = await listChangedRecords(db, ['Official', 'OfficialEntry', 'OfficialLeave', 'Unit'], since)
+  const events = await listChangedRecords(db, ['Official', 'OfficialLeave', 'Unit'], since)
   const directory = await unitDirectory(db)
   const unitIds = new Set(
     events.flatMap(({subject, id}) => (subject === 'Unit' ? listUnitAndSubunitIds(directory, id) : [])),
   )
   const leaveIds = new Set(events.flatMap(({subject, id}) => (subject === 'OfficialLeave' ? id : [])))
-  const changed = events.filter(({subject}) => subject === 'Official' || subject === 'OfficialEntry')
+  const changed = events.filter(({subject}) => subject === 'Official')
+  const entries = await db
+    .selectFrom('officialEntry')
+    .select('officialId as id')
+    .distinct()
+    .where((where) => where('recordedAt', '>=', since).or('supersededAt', '>=', since))
+    .execute()
   const sinceDay = bangkokDay(since)
   // The status shows study leave and a coming entry, which begin and end without a change of the file.
   const studies = await db
@@ -26,7 +32,7 @@ export async function listChangedOfficialIds(db: Reader, ability: Ability, since
     .execute()
   const hasPassed = (day: Day) => day > sinceDay && day <= today
   const touched = new Set([
-    ...changed.map(({id}) => id),
+    ...[...changed, ...entries].map(({id}) => id),
     ...studies
       .filter(({id, fromDay, toDay}) => leaveIds.has(id) || hasPassed(fromDay) || hasPassed(addDays(toDay, 1)))
       .map(({officialId}) => officialId),
@@ -40,7 +46,5 @@ export async function listChangedOfficialIds(db: Reader, ability: Ability, since
   const elsewhere = files.filter((file) => !mayRead(file)).map(({id}) => id)
   const postings = db.selectFrom('officialPosting').select(['officialId as id', 'unitId']).where('pending', '=', 0)
   const formerPosts = await readInBatches(elsewhere, (ids) => postings.where('officialId', 'in', ids))
-  return [...files, ...formerPosts, ...changed.filter(({subject}) => subject === 'Official')]
-    .filter(mayRead)
-    .map(({id}) => id)
+  return [...files, ...formerPosts, ...changed].filter(mayRead).map(({id}) => id)
 }

@@ -1,6 +1,7 @@
 // Decides which officials a list shows: those the reader may see, narrowed by the filter.
 
 import {type Ability, type Action, listPermissionRowFilters, splitRulesIntoBranches} from '#core'
+import {idPattern} from '#lib'
 import {buildNormalisedSearchText, splitTitle, stripThousandsSeparators} from '#thai'
 import {collectUnitSubtree} from '../../unit/unit.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
@@ -130,7 +131,7 @@ export const encodeOfficialListCursor = ({sortKey, id}: OfficialListCursor): str
 
 function decodeCursor(cursor: string): OfficialListCursor | null {
   const text = Buffer.from(cursor, 'base64url').toString('latin1')
-  return text.length < 26 ? null : {id: text.slice(0, 26), sortKey: text.slice(26)}
+  return idPattern.test(text.slice(0, 26)) ? {id: text.slice(0, 26), sortKey: text.slice(26)} : null
 }
 
 export type FilteredOfficialScope = Pick<OfficialListQuery, 'units' | 'own' | 'only' | 'text' | 'nowOnly'>

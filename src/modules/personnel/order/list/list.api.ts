@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import {pluckIds} from '#lib'
-import {type ApiRequest, apiPageSize, cursorParameter, input, listOperation, output} from '#services/api'
+import {type ApiRequest, apiPageSize, input, listOperation, output} from '#services/api'
 import {decodeKeysetCursor, encodeKeysetCursor} from '../../position/position-list.ts'
 import {findUndoingOrders} from '../effect/effect.replaced.store.ts'
 import {countOrderLines} from '../order.store.ts'
@@ -65,12 +65,15 @@ export const listOrdersOperation = listOperation({
     state: input.choice(orderStates, 'order.state').optional().describe('As `state` of an item.'),
     origin: input.choice(orderOrigins, 'order.origin').optional().describe('As `origin` of an item.'),
     order: input.choice(orderListSortOrders).optional().describe('By the time of recording, or by `effectiveOn`.'),
-    after: cursorParameter,
+    after: input.cursor(decodeKeysetCursor),
   },
   cursors: ['after'],
   columns: {sort: ['subject', 'number', 'people', ...countColumns], count: countColumns, dates: ['effectiveOn']},
   item: orderItem,
-  changes: ({deps, ability}, since) => listChangedOrderIds(deps.db, ability, since),
+  changes: {
+    permissions: ['Order'],
+    listIds: ({deps, ability}, since) => listChangedOrderIds(deps.db, ability, since),
+  },
   async open(request) {
     const {ctx, deps, query, t} = request
     const {db} = deps

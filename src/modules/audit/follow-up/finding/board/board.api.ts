@@ -2,8 +2,8 @@
 // findings that were issued to it, with only what its own pages show.
 import {z} from 'zod'
 import {canSome, translator, visible} from '#core'
-import {invalid, invalidField} from '#lib'
-import {type ApiRequest, apiPageSize, cursorParameter, input, listOperation, output} from '#services/api'
+import {invalid} from '#lib'
+import {type ApiRequest, apiPageSize, input, listOperation, output} from '#services/api'
 import {agenciesById, listAuditableAgencies} from '../../../agencies.ts'
 import {loadOwnAuditUnitId} from '../../../load-own-unit.ts'
 import {agencyFindingPath} from '../../auditee/notice.ts'
@@ -55,7 +55,7 @@ const query = {
     .optional()
     .describe('Found by the audit unit, or by other bodies.'),
   order: input.choice(boardSortOrders, 'followUp.order').optional().describe('The default is by deadline.'),
-  after: cursorParameter,
+  after: input.cursor(parseBoardCursor),
 }
 
 const late = z.boolean().describe('Its deadline has passed.')
@@ -149,7 +149,6 @@ async function openFindings(request: ApiRequest<typeof query>) {
   async function readPage() {
     const {after} = request.query
     const from = parseBoardCursor(after)
-    if (after && !from) throw invalidField('after', 'api.unknown.value')
     const severities = await loadSeverityLevels(db, today)
     const rows = await listBoardFindings(db, units, filter, {today, from, limit: apiPageSize + 1, severities})
     const last = rows.length > apiPageSize ? rows[apiPageSize - 1] : undefined
@@ -199,7 +198,10 @@ export const listFindings = listOperation<FindingsBoardRow, typeof item, typeof 
   cursors: ['after'],
   columns: {sort: ['title', ...countColumns, 'outstanding'], count: countColumns, dates: ['issuedOn', 'dueOn']},
   item,
-  changes: async (request, since) =>
-    listChangedFindingIds(request.deps.db, await requireFindingsReader(request), since),
+  changes: {
+    permissions: ['Finding', 'TortCase'],
+    listIds: async (request, since) =>
+      listChangedFindingIds(request.deps.db, await requireFindingsReader(request), since),
+  },
   open: openFindings,
 })
