@@ -82,9 +82,7 @@ export async function fillForm(deps: Deps, ctx: Ctx, url: string, sent: Record<s
       const problems = Object.entries(changed)
         .filter(isNew)
         .flatMap(([name]) => findReasonToIgnore(current, name, values) ?? [])
-      if (typeof version === 'number' && current.version === undefined)
-        problems.push({field: 'version', message: {key: 'api.versionUnchecked'}})
-      return {values, problems}
+      return {values, problems, hasVersion: current.version !== undefined}
     },
     /** Adds the nearest valid value to the form's refusals of a choice. */
     explain: (problems: readonly Problem[]): Problem[] =>

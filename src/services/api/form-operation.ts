@@ -36,6 +36,8 @@ type FormOperation<Query extends Shape, Body extends Shape, Answer extends z.Zod
   answer: Answer
   /** Set if the operation creates a record, which is answered with 201. */
   creates?: true
+  /** Set if the form's action compares `version`, although the form declares none. */
+  comparesVersion?: true
 } & FormHooks<NoInfer<Query>, NoInfer<Body>, NoInfer<Answer>>
 
 type FormHooks<Query extends Shape, Body extends Shape, Answer extends z.ZodType> = {
@@ -111,6 +113,8 @@ async function submitForm<Query extends Shape, Body extends Shape>(
     ...((await declared.check?.(body, request)) ?? []),
     ...filled.problems.map(rename),
   ]
+  if (typeof version === 'number' && !filled.hasVersion && !declared.comparesVersion)
+    problems.push({field: 'version', message: {key: 'api.versionUnchecked'}})
   const doubts: Question[] = []
 
   function confirm(texts: string[]): void {

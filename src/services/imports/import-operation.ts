@@ -180,6 +180,7 @@ export function previewedImportOperations({previewPath, subject, load, ...upload
       params,
       summary: `Apply the preview of an import of ${subject}, without its refused rows`,
       body: {},
+      comparesVersion: true,
       answer: importPreview,
       // The answer is the preview, so a path that does not lead to it must be refused before anything is saved.
       form: async (request) => `${(await load(request, request.param(idParameter))).href}/application`,
