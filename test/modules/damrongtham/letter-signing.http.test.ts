@@ -7,6 +7,7 @@ import {referralLetterInput, setUpReferralOffice} from '../../support/modules/da
 import {setUpPetitionPortals} from '../../support/modules/damrongtham/petitions.ts'
 import {createLetterEditingActions} from '../../support/modules/damrongtham/rewording.ts'
 import {findTablesContaining} from '../../support/modules/privacy/remains.ts'
+import {readPreviewHash} from '../../support/pages/html.ts'
 import {deputyName, deputySignature, insertDeputyWithMandates} from '../../support/services/deputy.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 
@@ -78,7 +79,8 @@ for (const [title, orders, signature] of [
 
     await matter({receivedOn: '2026-12-01'})
     await assertSigned(december('letter'))
-    t.is((await officer.post(december('sending'), {version: '0'})).status, 303)
+    const seen = readPreviewHash(await officer.get(december('sending')))
+    t.is((await officer.post(december('sending'), {version: '0', seen})).status, 303)
     await assertSigned(december('letter'))
     t.regex(await print(december('memo')), /\(ผู้ทดสอบ \w+\) หัวหน้าสำนักงานจังหวัด/)
 
@@ -101,8 +103,9 @@ test('the signer and the head that were chosen for a draft reach the issued remi
     await edit(editor, {signerId, copies: 'ปลัดจังหวัด'})
   await edit(editDocumentWordingPath('link-reminder', (await (await sorted()).sent()).id), {signerId: deputyId})
   t.is((await officer.getJson(december('sending'))).json().form.fields.signerId.value, signerId)
-  t.is((await officer.post(december('sending'), {version: '0', signerId: 'governor.nobody'})).status, 422)
-  t.is((await officer.post(december('sending'), {version: '0'})).status, 303)
+  const seen = readPreviewHash(await officer.get(december('sending')))
+  t.is((await officer.post(december('sending'), {version: '0', seen, signerId: 'governor.nobody'})).status, 422)
+  t.is((await officer.post(december('sending'), {version: '0', seen})).status, 303)
   await night('2027-02-26')
   await edit(reminder, {signerId: deputyId, copies: 'คลังจังหวัด'})
   for (const path of [december('letter'), `${link.address}/reminders/1`, `${link.address}/reminders/1?number=blank`]) {

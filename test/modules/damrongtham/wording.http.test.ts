@@ -9,6 +9,7 @@ import {referralLetterInput, setUpReferralOffice} from '../../support/modules/da
 import {setUpPetitionPortals} from '../../support/modules/damrongtham/petitions.ts'
 import {addedLetterSentence, createLetterEditingActions} from '../../support/modules/damrongtham/rewording.ts'
 import {findTablesContaining} from '../../support/modules/privacy/remains.ts'
+import {readPreviewHash} from '../../support/pages/html.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 
@@ -163,10 +164,11 @@ test('a draft monthly report can be reworded, and recording it as sent stores th
     await addSentence(december('sending'), `centre-report-${kind}/`)
     t.true((await fetchPrintedDocumentText(officer, december(kind))).includes(addedLetterSentence))
   }
+  const seen = readPreviewHash(await officer.get(december('sending')))
   const send = (sentOn: string) =>
     officer.upload(
       december('sending'),
-      {letterNumber: 'มห 0017.1/1450', sentOn, version: '0'},
+      {letterNumber: 'มห 0017.1/1450', sentOn, version: '0', seen},
       buildNamedPdfUpload('a.pdf', 'scan'),
     )
   t.deepEqual([(await send('30/12/2569')).status, (await send('14/1/2570')).status], [422, 303])

@@ -195,10 +195,10 @@ test('the province is offered the combined value of its agencies’ results, and
 test('report and indicator pages link only to the results grid, which accepts evidence with a result or afterwards', async (t) => {
   const {clerk, measured, signedOnPaper} = await setUpAgreementResultsOffice(t)
   const report = await signedOnPaper(await measured())
-  const {href, record} = (await readAgreementPage(clerk, report)).items[1]
+  const {href} = (await readAgreementPage(clerk, report)).items[1]
   for (const path of [report, href]) {
     const {text} = await clerk.client.get(path)
-    t.deepEqual([text.includes(`${report}/results`), text.includes(record.href)], [true, false])
+    t.deepEqual([text.includes(`${report}/results`), text.includes(`${href}/results/`)], [true, false])
   }
   async function attach(value: string, name: string) {
     const {form, rows} = await readAgreementPage(clerk, `${report}/results`)

@@ -48,7 +48,7 @@ test('an official who moves out is shown as serving elsewhere in the file, lists
   )
   const listed = (query: string) => page(`/personnel/officials?${encodeURI(query)}`)
   t.like(await listed(`status=${elsewhere}`), {total: 1, items: [{status: elsewhere}]})
-  t.like(await listed('asOf=2026-12-01'), {items: [{status: elsewhere}]})
+  t.like(await listed('asOf=2026-12-01&status=all'), {items: [{status: elsewhere}]})
   t.like(await listed(`status=${left}`), {total: 0})
   t.notRegex((await hr.get('/personnel/officials')).text, /สมชาย/)
   t.regex((await hr.get(encodeURI(`/personnel/officials?status=${elsewhere}`))).text, /สมชาย/)

@@ -97,9 +97,15 @@ test('the commands that are shown resolve a link, a factor reset and an administ
 test('a delegation order that nobody can confirm says so until a confirmer has an account', async (t) => {
   const {unitId, today, person, admin, check} = await smallOffice(t)
   const front = (await person('front', 'front-office')).client
-  const {accountId} = await person('palat')
+  await person('palat')
   const order = {kind: 'delegated', office: 'governor', position: 'ปลัดจังหวัด', orderNumber: '12/2570'}
-  const {location} = await front.post('/mandates', {...order, unitId, accountId, orderedOn: today, fromDay: today})
+  const {location} = await front.post('/mandates', {
+    ...order,
+    unitId,
+    accountId: 'palat',
+    orderedOn: today,
+    fromDay: today,
+  })
   const pages = [
     [front, location ?? ''],
     [front, '/'],

@@ -169,8 +169,8 @@ const rows: Record<string, Row> = {
     async open({agreement, send, page, post}) {
       const path = await agreement({fiscalYear: '2569'})
       await send(`${path}/from-paper`, {doneOn: '15/10/2568'})
-      for (const {record} of (await page(`${path}/reports/6`)).items)
-        await post(record.href, {note: 'ไม่มีข้อมูล', version: '0'})
+      for (const {href} of (await page(`${path}/reports/6`)).items)
+        await post(`${href}/results/6`, {note: 'ไม่มีข้อมูล', version: '0'})
       return (signer) => send(`${path}/reports/6/from-paper`, {doneOn: '10/4/2569', achievements: 'ตามหนังสือ', signer})
     },
   },

@@ -1,10 +1,12 @@
 // Who approves each type of leave: table 1 of the leave regulation (LV-12), and the office's changes to it.
+
 import test from 'ava'
 import {type LeaveApprover, type LeaveKind, officialLeavePath} from '#modules/personnel/leave/leave.ts'
 import {runJobs} from '#services/jobs'
 import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/modules/compliance/rule-outcome.ts'
 import {setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
+import {prefilledValues} from '../../../support/modules/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {setRecordsBeginDate} from '../../../support/services/live.ts'
 
@@ -92,9 +94,9 @@ test('only a delegation from before the signature removes a signer’s breach, a
   const path = '/compliance/rules/interior/leave-approver/numbers'
   t.regex((await hr.get(path)).text, /name="number-paternityApprover"(?:(?!<\/select>).)*value="3" selected>ผู้ว่า/s)
   const order = {source: 'office', reason: 'ตามคำสั่งมอบอำนาจ', title: 'ตาราง', remedy: 'เสนอ'}
-  let version = 0
   async function delegate(value: string, fromDay: string) {
-    await postAcceptedForm(t, hr, path, {...order, 'number-paternityApprover': value, fromDay, version: `${version++}`})
+    const shown = prefilledValues((await hr.getJson(path)).json().form)
+    await postAcceptedForm(t, hr, path, {...shown, ...order, 'number-paternityApprover': value, fromDay})
     await runJobs(deps)
     const results = await deps.db.selectFrom('ruleResult').select('outcome').where('ruleId', '=', rule).execute()
     return results.some(({outcome}) => outcome === 'breached')

@@ -320,7 +320,9 @@ test('probation, absence and disciplinary case fields are stored only for civil 
   })
   const page = await at.client.get(at.address)
   t.true(page.text.includes('ขาดราชการตั้งแต่'))
-  await postOfficialCorrection(at.client, at.official.id, {personnelType: 'พนักงานราชการ', postingManner: 'correction'})
+  const employee = {personnelType: 'พนักงานราชการ', postingManner: 'correction'}
+  t.regex((await postOfficialCorrection(at.client, at.official.id, employee)).text, /จะถูกนำออกจากแฟ้ม/)
+  await postOfficialCorrection(at.client, at.official.id, {...employee, unusualConfirmed: 'yes'})
   t.like(await at.row(), {
     personnelType: 'พนักงานราชการ',
     positionType: null,

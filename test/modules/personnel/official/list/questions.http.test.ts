@@ -19,7 +19,7 @@ async function namesAt(client: Client, address: string): Promise<string[]> {
 }
 const json = async (client: Client, address: string) => (await client.getJson(address)).json()
 
-test('by default the HTML list shows only serving officials, and the JSON list shows everyone', async (t) => {
+test('by default the list shows only serving officials', async (t) => {
   const {hr, add} = await setUpStaffListOffice(t)
   await add('กมล')
   await add('งาม', {status: gone})
@@ -28,7 +28,6 @@ test('by default the HTML list shows only serving officials, and the JSON list s
   t.deepEqual(await namesAt(hr, `${staff}?asOf=2026-12-01`), ['กมล'])
   t.deepEqual(await namesAt(hr, `${staff}?status=all`), ['กมล', 'งาม'])
   t.deepEqual(await namesAt(hr, `${staff}?q=งาม`), ['งาม'], 'a search goes on among those who have left')
-  t.is((await json(hr, staff)).total, 2)
 })
 
 test('filtering retirement dates by a fiscal year finds officials who retire at its end, but not those who left earlier', async (t) => {
