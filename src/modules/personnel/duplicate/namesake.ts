@@ -3,12 +3,7 @@
 import {type Ability, can, canSome, type Deps, type Reader, type Translate, type Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import {addDays, type Day, fullName} from '#thai'
-import {
-  datedChangeSchema,
-  findReplacedOfficialValues,
-  type OfficialFormBody,
-  type ParsedOfficialForm,
-} from '../official/change/index.ts'
+import {datedChangeSchema, type OfficialFormBody, type ParsedOfficialForm} from '../official/change/index.ts'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {officialPath} from '../official/official.ts'
 import {loadOfficialsByBlindIndex} from '../official/official-batch.store.ts'
@@ -42,8 +37,8 @@ export function buildPossibleDuplicateWarning(ability: Ability, rows: readonly O
 }
 
 /**
- * Lists the confirmation prompts for an official's form: unusual and replaced values and, if the national ID is valid,
- * a namesake. `row` is the file being corrected; an unchanged name and birth date are not questioned again.
+ * Lists the confirmation prompts for an official's form: unusual values and, if the national ID is valid, a namesake.
+ * `row` is the file being corrected; an unchanged name and birth date are not questioned again.
  */
 export async function listOfficialFormConfirmations(
   tx: Tx,
@@ -57,12 +52,7 @@ export async function listOfficialFormConfirmations(
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
   const namesake = isNew ? [{field: 'surname', message: buildPossibleDuplicateWarning(tx.ability, found)}] : []
   const before = row && (values.salary === row.salary ? row : await withSalaryBeforeChange(tx.db, row, body))
-  const replaced = row ? findReplacedOfficialValues(row, values) : []
-  return appendUnusualValuesConfirmation([
-    ...findUnusualOfficialValues(before, values, tx.today),
-    ...namesake,
-    ...replaced,
-  ])
+  return appendUnusualValuesConfirmation([...findUnusualOfficialValues(before, values, tx.today), ...namesake])
 }
 
 /**

@@ -15,6 +15,7 @@ import type {ParsedOfficial} from '../workbook/reading.ts'
 import {
   datedChangeSchema,
   groupDatedChangeInputs,
+  listReplacedValueQuestions,
   type OfficialCorrectionPlan,
   type OfficialFormBody,
   planOfficialCorrection,
@@ -144,6 +145,7 @@ async function prepareCorrection(tx: Tx, keys: Keys, row: OfficialRow, body: Off
   const change = planOfficialCorrection(sent, unread)
   problems.push(...(await listOfficialFormConfirmations(tx, body, values, row, problems)))
   if ('problems' in change) return {problems: [...problems, ...change.problems], change: null}
+  for (const question of listReplacedValueQuestions(row, change.row, values.retiresOn)) tx.ask?.(question)
   problems.push(...(await validateAgainstAppliedOrders(tx.db, row, rows, change.steps)))
   problems.push(...(await validatePositionVacant(tx, row, change.steps)))
   const cited = await checkOverseerOrder(tx, row, change, body)

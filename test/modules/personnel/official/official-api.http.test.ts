@@ -160,7 +160,7 @@ test('a correction asks before it drops a probation or replaces a retirement dat
     {personnelType: 'Government employee', postingManner: 'correction'},
   ]) {
     const asked = await correct(fields)
-    t.like(asked.json().error.questions, [{field: Object.keys(fields)[0]}])
+    t.like(asked.json().error.questions, {length: 1})
     t.is((await correct({...fields, answers: answerAll(asked)})).status, 200)
   }
   t.like((await program.get(`${officials}/${id}`)).json(), {retiresOn: '2047-10-01', onProbationSince: null})

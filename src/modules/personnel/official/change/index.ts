@@ -18,6 +18,6 @@ export {
   personalDetailFields,
 } from './official.fields.ts'
 export {groupDatedChangeInputs, type OfficialCorrectionPlan, planOfficialCorrection} from './plan.ts'
-export {findReplacedOfficialValues} from './replaced-values.ts'
+export {listReplacedValueQuestions} from './replaced-values.ts'
 export {datedChangeSchema, officialHistoryEditTypes} from './step.ts'
 export {describePositionVacancyEffect} from './vacated-post.store.ts'

@@ -1,19 +1,17 @@
-import type {Problem} from '#lib'
+import type {Message} from '#lib'
+import {fullName} from '#thai'
 import {civilServant} from '../official.ts'
 import {deriveOfficialColumns, type OfficialRow} from '../official-row.ts'
-import type {ParsedOfficialForm} from './form.ts'
 
-/** Warns of the stored values that a correction of another field replaces. */
-export function findReplacedOfficialValues(row: OfficialRow, values: ParsedOfficialForm): Problem[] {
-  const found: Problem[] = []
-  const hasCircumstances = row.onProbationSince || row.absentSince || row.disciplinaryCaseOpenedOn
-  if (hasCircumstances && row.personnelType === civilServant && (values.personnelType ?? civilServant) !== civilServant)
-    found.push({field: 'personnelType', message: {key: 'official.form.dropsCircumstances'}})
-  const typed = row.retiresOn === deriveOfficialColumns(row).retiresOn ? null : row.retiresOn
-  if (typed && typed === values.retiresOn && values.birthDate && values.birthDate !== row.birthDate) {
-    const calculated = deriveOfficialColumns({...row, birthDate: values.birthDate}).retiresOn
-    if (calculated && calculated !== typed)
-      found.push({field: 'birthDate', message: {key: 'official.form.replacesRetirement', values: {typed, calculated}}})
-  }
-  return found
+/** Lists the questions about stored values that a correction of another field replaces. */
+export function listReplacedValueQuestions(before: OfficialRow, after: OfficialRow, sentRetiresOn: string | null) {
+  const questions: Message[] = []
+  const name = fullName(before)
+  const hasCircumstances = before.onProbationSince || before.absentSince || before.disciplinaryCaseOpenedOn
+  if (hasCircumstances && after.personnelType !== civilServant)
+    questions.push({key: 'official.form.dropsCircumstances', values: {name}})
+  const typed = before.retiresOn === deriveOfficialColumns(before).retiresOn ? null : before.retiresOn
+  if (typed && typed === sentRetiresOn && after.retiresOn && after.retiresOn !== typed)
+    questions.push({key: 'official.form.replacesRetirement', values: {name, typed, calculated: after.retiresOn}})
+  return questions
 }

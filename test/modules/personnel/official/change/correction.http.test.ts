@@ -321,8 +321,9 @@ test('probation, absence and disciplinary case fields are stored only for civil 
   const page = await at.client.get(at.address)
   t.true(page.text.includes('ขาดราชการตั้งแต่'))
   const employee = {personnelType: 'พนักงานราชการ', postingManner: 'correction'}
-  t.regex((await postOfficialCorrection(at.client, at.official.id, employee)).text, /จะถูกนำออกจากแฟ้ม/)
-  await postOfficialCorrection(at.client, at.official.id, {...employee, unusualConfirmed: 'yes'})
+  const ticked = {...employee, unusualConfirmed: 'yes', confirmed: 'none'}
+  t.regex((await postOfficialCorrection(at.client, at.official.id, ticked)).text, /จะถูกนำออกจากแฟ้ม/)
+  await postOfficialCorrection(at.client, at.official.id, employee)
   t.like(await at.row(), {
     personnelType: 'พนักงานราชการ',
     positionType: null,
