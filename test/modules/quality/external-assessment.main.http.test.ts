@@ -21,6 +21,7 @@ test('an external assessment is drafted, answered and concluded, then reported t
   const [first = ''] = listItemCodes(await readPageJson(assessor, assessment))
   await submitPracticeForm(t, assessor, assessment, first, {score: '2', gap: 'ไม่ได้เผยแพร่', remedy: 'เผยแพร่กฎบัตร'})
   const early = await assessor.client.post(`${assessment}/conclusion`, {
+    verdict: 'เป็นไปตามมาตรฐาน',
     summary: 'ดี',
     completedOn: '15/1/2570',
     version: '2',
