@@ -1,6 +1,7 @@
 // Checks that salaries, leave, money owed and deadlines in Mukda equal those of the simulation's model.
 
 import {pageText} from '../../../support/modules/audit/audit-figures.ts'
+import {readShownSalary} from '../../../support/modules/personnel/personnel-file.ts'
 import {readYearlyLeave} from '../leave-table.ts'
 import {addDays, dayInFiscalYear, fiscalYearOf, formatDateForInput} from '../model/days.ts'
 import {calculateCarriedVacationDays, countLeaveDaysInYear, countRemainingVacationDays, salaryOn} from '../model/law.ts'
@@ -11,8 +12,8 @@ const amountOf = (text: unknown) => Number(/\d[\d,.]*/.exec(String(text))?.[0].r
 
 async function salaries(office: SimulatedOffice, compare: CompareValues<'salaries'>) {
   for (const person of office.model.people.filter(({stays}) => stays.length > 0)) {
-    const {values} = await office.read('hr', `/personnel/officials/${person.officialId}`)
-    compare('salaries', `${person.name} (${person.post})`, values.salary / 100, salaryOn(person, office.today))
+    const file = await office.read('hr', `/personnel/officials/${person.officialId}`)
+    compare('salaries', `${person.name} (${person.post})`, readShownSalary(file), salaryOn(person, office.today))
   }
 }
 

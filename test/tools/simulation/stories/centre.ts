@@ -37,7 +37,7 @@ async function sendReport(
   const total = countMattersInPeriod(register, from, until)
   const closingBalance = total.working + total.reported
   const differsFrom = total.carried === lastBalance ? null : lastBalance
-  await office.post('centreHead', `${reportsPath}/sending?${query}`, {sentOn: office.typedToday})
+  await office.fill('centreHead', `${reportsPath}/sending?${query}`, {sentOn: office.typedToday})
   office.note(differsFrom === null ? 'centre report' : 'centre report with an explained difference')
   office.figures.set(`centre report of ${query}`, {
     async read() {

@@ -8,7 +8,7 @@ import {firstYear, type SimulatedOffice, type Story, type StorySteps, workDayAft
  * A year of the ethics programme. `page` is the year's page, and `forms` is the base path of its forms and documents.
  */
 type Year = {year: number; page: string; forms: string; activities: ModelEthicsActivity[]}
-type Block = {heading: string; text: string | null; table: {rows: string[][]} | null}
+type Block = {kind: string; text?: string; rows?: {text: string}[][]}
 
 const programme = [
   {date: '12-10', kind: 'clean-thailand', title: 'วันต่อต้านคอร์รัปชัน'},
@@ -64,10 +64,14 @@ async function* followPlan(
 }
 
 async function readReport(office: SimulatedOffice, forms: string) {
-  const {blocks}: {blocks: Block[]} = await office.read('hr', `${forms}/report`)
-  const section = (title: string) => blocks.find(({heading}) => heading === title)
-  const [planned = 0, done = 0] = section('ผลการดำเนินงานเทียบกับแผน')?.text?.match(/\d+/g)?.map(Number) ?? []
-  const rows = section('กิจกรรมและการฝึกอบรม')?.table?.rows ?? []
+  const blocks: Block[] = (await office.read('hr', `${forms}/report`)).document.blocks
+  function findBlock(heading: string, kind: string) {
+    const start = blocks.findIndex((block) => block.kind === 'heading' && block.text === heading)
+    const next = start < 0 ? undefined : blocks.slice(start + 1).find((block) => [kind, 'heading'].includes(block.kind))
+    return next?.kind === kind ? next : undefined
+  }
+  const [planned = 0, done = 0] = findBlock('ผลการดำเนินงานเทียบกับแผน', 'text')?.text?.match(/\d+/g)?.map(Number) ?? []
+  const rows = findBlock('กิจกรรมและการฝึกอบรม', 'table')?.rows?.map((row) => row.map(({text}) => text)) ?? []
   return {attendance: Object.fromEntries(rows.map(([, title, , staff]) => [title, Number(staff)])), planned, done}
 }
 
