@@ -5,7 +5,6 @@ import {idPattern, refusalHttpStatus} from '#lib'
 export const text = z.string()
 export const id = text.regex(idPattern).describe('The id of the record, a ULID.')
 export const date = text.regex(/^\d{4}-\d\d-\d\d$/).describe('A day of the Gregorian calendar, YYYY-MM-DD.')
-export const instant = z.iso.datetime().describe('A time in UTC.')
 export const money = z.number().describe('An amount in baht.')
 export const href = text.describe('The path of its page in this installation.')
 export const year = z.int().describe('A year of the Buddhist Era.')
