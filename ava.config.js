@@ -3,7 +3,7 @@ const named = process.argv.some((argument) => argument.includes('test/browser'))
 
 // biome-ignore lint/style/noDefaultExport: AVA reads it so
 export default {
-  extensions: {ts: 'module'},
+  extensions: ['ts'],
   files: process.env.TEST_FILES
     ? ['test/runner/together.ts']
     : ['test/**/*.test.ts', ...(named ? [] : ['!test/browser/**'])],

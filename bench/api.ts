@@ -52,7 +52,7 @@ for (const [path, {get}] of Object.entries<Described>((await nobody.get('/api/op
   for (const first of takes('changedSince') ? [path, `${path}?changedSince=2000-01-01`] : [path]) {
     const times: number[] = []
     let rows = 0
-    for (let next: string | null = first; next; ) {
+    for (let next: string | null = first; next;) {
       const {answer, ms} = await time(() => nobody.get(String(next), headers))
       times.push(ms)
       rows += answer.json().items.length

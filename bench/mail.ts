@@ -18,7 +18,7 @@ const {caller, cookie} = await createTestPerson(deps)
 const client = (await serve(t, deps)).as(cookie)
 const medianPageMsDuring = async (act: Promise<unknown>) => {
   const taken: number[] = []
-  for (const over = act.then(() => true); !(await Promise.race([over, pause(23, false)])); ) {
+  for (const over = act.then(() => true); !(await Promise.race([over, pause(23, false)]));) {
     const start = performance.now()
     await client.get('/')
     taken.push(performance.now() - start)

@@ -19,7 +19,7 @@ const rounds = 7
  */
 async function fastestRunMs(act: () => Promise<unknown>): Promise<number> {
   const durations: number[] = []
-  for (const until = performance.now() + 40; durations.length < 2 || performance.now() < until; ) {
+  for (const until = performance.now() + 40; durations.length < 2 || performance.now() < until;) {
     const start = performance.now()
     await act()
     durations.push(performance.now() - start)

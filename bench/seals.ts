@@ -41,7 +41,7 @@ try {
   }
 
   async function read() {
-    for (let after: string | undefined = ''; after !== undefined; )
+    for (let after: string | undefined = ''; after !== undefined;)
       after = (await loadNextEventBatch(db, after)).at(-1)?.id
   }
   async function verify() {

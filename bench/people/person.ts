@@ -96,7 +96,7 @@ export async function planClickSequence(
   const random = randomFrom(seed)
   using browser = createSimulatedBrowser(origin, person)
   const walk: string[] = []
-  for (let path = '/'; walk.length < length; ) {
+  for (let path = '/'; walk.length < length;) {
     const links = extractPageLinks((await browser.click(path)).html())
     walk.push(path.replaceAll(person.officialId, '{official}').replaceAll(person.accountId, '{account}'))
     if (random() < shareOfForms) walk.push(form)

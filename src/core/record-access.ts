@@ -43,7 +43,7 @@ export async function awaitWriteOrContinueInBackground({log}: Pick<Deps, 'log'>,
 }
 
 async function transactWithRetries(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<unknown>): Promise<void> {
-  for (const until = Date.now() + retryTimeoutMs; ; ) {
+  for (const until = Date.now() + retryTimeoutMs; ;) {
     try {
       return void (await transact(deps, {...caller, isReading: true}, act))
     } catch (error) {

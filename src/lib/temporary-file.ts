@@ -66,7 +66,7 @@ async function* cutIntoChunks(pieces: Pieces): AsyncGenerator<Uint8Array> {
   const chunk = new Uint8Array(fileChunkSize)
   let filled = 0
   for await (const piece of pieces)
-    for (let at = 0; at < piece.length; ) {
+    for (let at = 0; at < piece.length;) {
       const part = piece.subarray(at, at + fileChunkSize - filled)
       chunk.set(part, filled)
       at += part.length
@@ -105,7 +105,7 @@ class TemporaryFile {
     const {length} = sealed
     this.#length += length
     // A disk that is nearly full writes only a part, and reports the error at the next write.
-    for (let at = 0; at < length; ) at += (await handle.write(sealed, at, length - at, position + at)).bytesWritten
+    for (let at = 0; at < length;) at += (await handle.write(sealed, at, length - at, position + at)).bytesWritten
     releaseBuffer(sealed)
     return {position, length}
   }

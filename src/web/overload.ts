@@ -66,7 +66,7 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
    */
   async function takeInArrivals(): Promise<void> {
     const until = performance.now() + maxAcceptMs
-    for (let before = -1; before !== arrived && performance.now() < until; ) {
+    for (let before = -1; before !== arrived && performance.now() < until;) {
       before = arrived
       await nextTurn()
       await nextTurn()

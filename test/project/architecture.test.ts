@@ -298,6 +298,13 @@ test('no code derives a date by truncating a UTC timestamp, which would give the
   t.is(list(wrong.map(({path}) => path)), '', 'use `bangkokDay` or `sqlBangkokDay`')
 })
 
+test('every property test is awaited, because its failure could otherwise go unnoticed', (t) => {
+  const unawaited = listSourceFiles('test').filter(({text}) =>
+    /(?<!await (t\.notThrowsAsync\(\s*)?)fc\.assert\(/.test(text),
+  )
+  t.is(list(unawaited.map(({path}) => path)), '')
+})
+
 test('array destructuring is not used to pack several declarations into one line', (t) => {
   const packed = sources.filter(({text}) =>
     /\b(const|let) \[[^.\n]*\] = \[(?!.*\.\.\.).*\]( as const|\.map\(.*)?$/m.test(text),

@@ -2,7 +2,7 @@
 import {registerHooks} from 'node:module'
 import {relative} from 'node:path'
 import {fileURLToPath, pathToFileURL} from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {declareCollectedTests} from './collected.ts'
 
 // A fixed seed gives property tests the same cases in every run. A file that is run alone gets new cases.

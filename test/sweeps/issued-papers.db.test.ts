@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Deps} from '#core'
 import {type Client, serve} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
@@ -144,7 +144,7 @@ test('an issued document does not change when the people, units or records that 
     minLength: 1,
     maxLength: 3,
   })
-  const holds = fc.asyncProperty(story, async (told) => {
+  const holds = fc.property(story, async (told) => {
     for (const [name, word] of told) await changes[name as keyof typeof changes](deps, word)
     t.deepEqual(await read(), before)
   })

@@ -43,7 +43,7 @@ export async function awaitPipelinedStatements(statements: readonly Promise<unkn
 
 /** Yields the items of a generator in order, fetching the next item while the caller processes the current one. */
 export async function* prefetchNext<T>(pieces: AsyncGenerator<T>): AsyncGenerator<T> {
-  for (let coming = pieces.next(); ; ) {
+  for (let coming = pieces.next(); ;) {
     const {done, value} = await coming
     if (done) return
     coming = pieces.next()

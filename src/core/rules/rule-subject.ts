@@ -178,7 +178,7 @@ export async function readFilteredBatch<Row extends {id: string}, Kept>(
 ): Promise<Kept[]> {
   if ('ids' in which) return keep(await read(which))
   const found: Kept[] = []
-  for (let {after} = which; ; ) {
+  for (let {after} = which; ;) {
     const rows = await read({after, limit: which.limit})
     found.push(...(await keep(rows)))
     after = rows.at(-1)?.id ?? null

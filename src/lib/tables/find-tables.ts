@@ -63,7 +63,7 @@ function* findTablesInSheet(
   const first = heads.find(({score}) => score >= wanted)
   if (!first) return
   let head: HeadingRange | null = pickBestRange(heads.slice(first.from, first.to))
-  for (let titles = 0; head; ) {
+  for (let titles = 0; head;) {
     const next = nextHead(sheet, head, reader, Math.max(2, wanted))
     let end = next?.from ?? sheet.rows.length
     while (next && end > head.to && listNonEmptyCells(sheet.rows[end - 1]!).length === 1) end -= 1

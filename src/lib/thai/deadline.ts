@@ -36,7 +36,7 @@ function isWeekend(count: number): boolean {
 export function addWorkingDays(day: Day, count: number, calendar: Calendar): Day | null {
   const step = Math.sign(count)
   let reached = toEpochDayNumber(day)
-  for (let left = Math.abs(count); left > 0; ) {
+  for (let left = Math.abs(count); left > 0;) {
     reached += step
     if (isWeekend(reached)) continue
     const weekday = fromEpochDayNumber(reached)

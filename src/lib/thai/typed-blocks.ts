@@ -40,7 +40,7 @@ export function findFirstMisalignedTableRow(typed: string): string | null {
  */
 function* splitIntoSections(typed: string): Generator<Record<'rows' | 'aligned' | 'plain', string[][]>> {
   const lines = cellsByLine(typed)
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const rows = collectRows(lines, at)
     const aligned = alignedRows(rows)
     const end = at + Math.max(1, rows.length)

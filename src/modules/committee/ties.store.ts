@@ -113,7 +113,7 @@ const followUpsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
 /** Returns the given item IDs plus those of their follow-up items on later agendas, which repeat what was resolved. */
 export async function withFollowUpItemIds(db: Reader, ids: readonly string[]): Promise<string[]> {
   const all = new Set(ids)
-  for (let earlier = [...all]; earlier.length > 0; ) {
+  for (let earlier = [...all]; earlier.length > 0;) {
     earlier = (await followUpsOf(db, {ids: earlier})).map(({id}) => id).filter((id) => !all.has(id))
     for (const id of earlier) all.add(id)
   }
@@ -155,7 +155,7 @@ const originsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
  * matter.
  */
 async function withEarlierItemIds(db: Reader, items: Set<string>): Promise<string[]> {
-  for (let later = [...items]; later.length > 0; ) {
+  for (let later = [...items]; later.length > 0;) {
     const rows = await originsOf(db, {ids: later})
     later = rows.flatMap(({carriedFrom}) => (carriedFrom === null || items.has(carriedFrom) ? [] : [carriedFrom]))
     for (const id of later) items.add(id)

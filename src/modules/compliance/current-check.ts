@@ -202,7 +202,7 @@ async function removeObsoleteResults(check: CheckContext): Promise<void> {
   const rulesBySubject = new Map(check.subjects.map((each) => [each.subject.name, listRulesOfSubject(catalogue, each)]))
   for (const pair of await listSubjectRulePairs(deps.db)) {
     if (rulesBySubject.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
-    for (let left = true; left; ) {
+    for (let left = true; left;) {
       const {changed} = await runCheckStep(check, async (tx) => {
         const gone = await listObsoleteResultIds(tx.db, pair, resultsPerTransaction)
         return {

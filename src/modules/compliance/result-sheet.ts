@@ -33,7 +33,7 @@ const batchSize = 1000
 
 /** The rows of the list in batches, in its usual order. */
 async function* readBatches(fetch: (from: ResultCursor | null, limit: number) => Promise<ResultRow[]>) {
-  for (let from: ResultCursor | null = null; ; ) {
+  for (let from: ResultCursor | null = null; ;) {
     const rows: ResultRow[] = await fetch(from, batchSize)
     yield rows
     from = rows.at(-1) ?? null

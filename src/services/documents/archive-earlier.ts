@@ -17,7 +17,7 @@ export const archiveEarlierDocuments: JobRunner = async (deps, run) => {
   const forms = await loadDocumentTemplates(deps)
   const {only} = (run.payload ?? {}) as {only?: string[]}
   for (const form of forms.filter(({name}) => only?.includes(name) ?? true))
-    for (let after = ''; ; ) {
+    for (let after = ''; ;) {
       if (signal.aborted) return null
       const sent = await form.unkept(deps.db, after, batchSize)
       for (const {id, on} of sent) {

@@ -29,7 +29,7 @@ export async function rebuildDerivedKeys<T extends TableName>(
   write = (db: Tx['db'], changes: Renewed<T>[]) => updateManyRows(db, table, changes as never),
 ): Promise<number> {
   let renewed = 0
-  for (let after = ''; !run.signal.aborted; ) {
+  for (let after = ''; !run.signal.aborted;) {
     const {last, count} = await transact(deps, run.caller, async (tx) => {
       const some = asUntypedDatabase(tx.db)
         .selectFrom(table as 'any')

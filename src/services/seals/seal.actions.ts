@@ -98,7 +98,7 @@ export async function sealTrail(deps: SealDeps): Promise<Seal> {
  * Pass only events that trail verification has found to be genuine.
  */
 export async function sealLateCommittedEvents(deps: SealDeps, ids: readonly string[]): Promise<void> {
-  for (let at = 0; at < ids.length; ) {
+  for (let at = 0; at < ids.length;) {
     const last = await findNewestTrailSeal(deps.db)
     const sealed = await loadLateSealedEventIds(deps.db, last?.number ?? 0)
     const events = await eventsWithIds(

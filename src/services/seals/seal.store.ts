@@ -60,7 +60,7 @@ export const findSealCoveringEvent = (db: Reader, id: string) =>
   seals(db).where('lastEventId', '>=', id).orderBy('lastEventId').orderBy('number').limit(1).executeTakeFirst()
 
 export async function* streamTrailSealsUpTo(db: Reader, last: number): AsyncGenerator<SealRow> {
-  for (let after = 0; after < last; ) {
+  for (let after = 0; after < last;) {
     const rows = await seals(db)
       .where('number', '>', after)
       .where('number', '<=', last)

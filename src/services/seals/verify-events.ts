@@ -32,7 +32,7 @@ export async function* findRecordsWithoutAuditEvent(
   mayLackTables: boolean,
 ): AsyncGenerator<TrailVerificationIssue[]> {
   for (const [subject, {table}] of recordKinds({modules}))
-    for (let after: string | undefined = ''; table && after !== undefined; ) {
+    for (let after: string | undefined = ''; table && after !== undefined;) {
       const batch: Awaited<ReturnType<typeof findRowsWithoutAuditEvent>> | null = await findRowsWithoutAuditEvent(
         db,
         {subject, table},

@@ -174,7 +174,7 @@ async function* readAndCheckEvents(
   last?: string,
 ): AsyncGenerator<StoredEvent[]> {
   const {db, found} = walk
-  for (let after: string | undefined = from; after !== undefined; ) {
+  for (let after: string | undefined = from; after !== undefined;) {
     const events = await loadNextEventBatch(db, after, last)
     const {problems, disposed} = await verifyEvents(db, events)
     found.events += events.length

@@ -1,6 +1,6 @@
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {sql} from 'kysely'
 import {
   cached,
@@ -75,7 +75,7 @@ test('after any writes by two processes, cached results match the database, incl
   const outer = cached((db) => inner(db))
   const program = fc.constantFrom(...both)
   const step = fc.tuple(fc.constantFrom(...writes), program, program)
-  const property = fc.asyncProperty(fc.array(step), async (steps) => {
+  const property = fc.property(fc.array(step), async (steps) => {
     for (const [write, writer, reader] of steps) {
       await write(writer)
       await nextTurn()

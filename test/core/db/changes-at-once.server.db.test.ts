@@ -1,7 +1,7 @@
 import {join} from 'node:path'
 import {setImmediate as turn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {sql} from 'kysely'
 import {openDatabase, retryOnLockConflict} from '#core'
 import {freshDatabaseUrl} from '../../support/database.ts'
@@ -33,8 +33,9 @@ async function opened(t: ExecutionContext, input?: string) {
 
 test('among concurrent transactions, only those that fail are rolled back', async (t) => {
   const {db, names} = await opened(t)
-  const holds = fc.assert(
-    fc.asyncProperty(fc.array(fc.record({fails: fc.boolean(), waits: fc.nat(3)}), {maxLength: 40}), async (changes) => {
+  const holds = fc.property(
+    fc.array(fc.record({fails: fc.boolean(), waits: fc.nat(3)}), {maxLength: 40}),
+    async (changes) => {
       await db.deleteFrom('submission').execute()
       const ends = await Promise.allSettled(
         changes.map(({fails, waits}, at) =>
@@ -55,10 +56,9 @@ test('among concurrent transactions, only those that fail are rolled back', asyn
         JSON.stringify(await names()) === JSON.stringify(stand.sort()) &&
         stand.length === changes.filter(({fails}) => !fails).length
       )
-    }),
-    {numRuns: 30},
+    },
   )
-  await t.notThrowsAsync(holds)
+  await t.notThrowsAsync(fc.assert(holds, {numRuns: 30}))
 })
 
 test('when one transaction’s error also rolls back concurrent transactions, those are retried', async (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {batchLookups} from '#core'
 
 test('concurrent lookups are batched into one call, and each caller gets its own result', async (t) => {
@@ -28,9 +28,9 @@ test('a failed batch rejects every caller, and the next lookup starts a new batc
   t.is(await same('a'), 'a')
 })
 
-test('a lookup never gets a result that was read before the lookup was made', (t) =>
-  fc.assert(
-    fc.asyncProperty(fc.array(fc.integer({min: 0, max: 3}), {maxLength: 30}), async (pauses) => {
+test('a lookup never gets a result that was read before the lookup was made', async (t) =>
+  await fc.assert(
+    fc.property(fc.array(fc.integer({min: 0, max: 3}), {maxLength: 30}), async (pauses) => {
       let now = 0
       const moment = batchLookups(async (keys: string[]) => {
         const read = now

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {sql} from 'kysely'
 import {isDatabaseServer, isDuplicateKeyError, openDatabase, type Writer} from '#core'
 import {freshDatabaseUrl} from '../../support/database.ts'
@@ -59,7 +59,7 @@ test('a transaction that the database aborts at any statement stores nothing, ev
     )[0]?.count
   const before = await count()
   const story = fc.record({steps: fc.integer({min: 1, max: 8}), at: fc.nat(7)})
-  const holds = fc.asyncProperty(story, async ({steps, at}) => {
+  const holds = fc.property(story, async ({steps, at}) => {
     const errors: unknown[] = []
     const work = db.transaction().execute(async (work) => {
       const careless = (done: Promise<unknown>) => done.catch((error) => errors.push(error))

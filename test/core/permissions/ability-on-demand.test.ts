@@ -1,6 +1,6 @@
 import {createMongoAbility, subject} from '@casl/ability'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {can} from '#core'
 import {AbilityOnDemand, type UntypedAbility} from '#core/permissions/ability-on-demand.ts'
 
@@ -15,9 +15,9 @@ const rule = fc.record(
   {requiredKeys: ['action', 'subject'], noNullPrototype: true},
 )
 
-test('AbilityOnDemand gives the same results as a complete CASL ability, for subject types, rows and fields', (t) => {
+test('AbilityOnDemand gives the same results as a complete CASL ability, for subject types, rows and fields', async (t) => {
   const question = fc.tuple(action, type, fc.option(row), fc.option(field, {nil: undefined}))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(rule, {maxLength: 8}), fc.array(question, {minLength: 5}), (rules, questions) => {
       const whole = createMongoAbility<UntypedAbility>(rules)
       const onDemand = new AbilityOnDemand(whole.rules)

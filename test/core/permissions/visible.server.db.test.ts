@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type Kysely, sql} from 'kysely'
 import {
   type Ability,
@@ -72,11 +72,11 @@ async function thingTable(db: AnyDatabase, rows: Row[]) {
 }
 
 test('for any rules, the SQL filter selects exactly the rows that ability.can allows, including rows with nulls', async (t) => {
-  const rows: Row[] = fc.sample(row, {numRuns: 150, seed: 7}).map((each, id) => ({id, ...each}))
+  const rows: Row[] = (await fc.sample(row, {numRuns: 150, seed: 7})).map((each, id) => ({id, ...each}))
   await ((await freshDatabase(t)) as AnyDatabase).transaction().execute(async (db) => {
     await thingTable(db, rows)
     await fc.assert(
-      fc.asyncProperty(fc.array(rule, {maxLength: 4}), async (rules) => {
+      fc.property(fc.array(rule, {maxLength: 4}), async (rules) => {
         const ability = abilityOf(rules)
         const listed = await db
           .selectFrom('thing')
@@ -130,11 +130,11 @@ test('the SQL filter for one field selects exactly the rows in which that field 
     of: fc.option(fc.subarray(fields, {minLength: 1}), {nil: undefined}),
     condition: comparison,
   })
-  const rows: Row[] = fc.sample(row, {numRuns: 60, seed: 9}).map((each, id) => ({id, ...each}))
+  const rows: Row[] = (await fc.sample(row, {numRuns: 60, seed: 9})).map((each, id) => ({id, ...each}))
   await ((await freshDatabase(t)) as AnyDatabase).transaction().execute(async (db) => {
     await thingTable(db, rows)
     await fc.assert(
-      fc.asyncProperty(fc.array(fieldRule, {maxLength: 4}), async (rules) => {
+      fc.property(fc.array(fieldRule, {maxLength: 4}), async (rules) => {
         const define = rules.map(
           ({inverted, of, condition: when}) =>
             ({allow, forbid}: Parameters<Parameters<typeof buildAbility>[0][number]>[0]) =>

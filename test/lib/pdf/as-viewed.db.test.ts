@@ -1,7 +1,7 @@
 import {execFileSync} from 'node:child_process'
 import {PDFDocument, PDFHexString, PDFName, PDFString} from '@cantoo/pdf-lib'
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {buildCombinedPdfInWorker, buildStampedPdfCopy, examineFilesForCombinedPdf, type PdfSection} from '#lib/pdf'
 import {removeLayersFromContentStream} from '#lib/pdf/layers.ts'
 import {loadPdf} from '#lib/pdf/load.ts'
@@ -224,7 +224,7 @@ withPoppler('encrypted PDFs and PDFs with hidden layers look the same after merg
   await looksAlike(t, [...(await lockedFiles(t)), await layered('A'), await layered('B')], 0.02)
 })
 
-test('when a hidden PDF layer is removed, its end marker (EMC) is ignored inside strings, comments and images, and content outside the layer is preserved', (t) => {
+test('when a hidden PDF layer is removed, its end marker (EMC) is ignored inside strings, comments and images, and content outside the layer is preserved', async (t) => {
   const hidden = new Set(['L 1'])
   const piece = fc.constantFrom(
     'BT (word EMC \\) (EMC)) Tj ET',
@@ -235,7 +235,7 @@ test('when a hidden PDF layer is removed, its end marker (EMC) is ignored inside
     '/word Do',
   )
   const pieces = fc.array(piece).map((all) => ['q', ...all].join(' '))
-  fc.assert(
+  await fc.assert(
     fc.property(pieces, pieces, (inside, outside) => {
       const {content, movesText} = removeLayersFromContentStream(
         `${outside} /OC /L#201 BDC ${inside} EMC ${outside}`,

@@ -1,6 +1,6 @@
 import {degrees, PDFDocument, PDFName, PDFString} from '@cantoo/pdf-lib'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {getDocumentProxy} from 'unpdf'
 import {
   buildCombinedPdfInWorker,
@@ -22,11 +22,11 @@ const bookOf = (sections: PdfSection[]): CombinedPdfDefinition => ({
 const bound = async (sections: PdfSection[], files: Uint8Array[]) =>
   new Uint8Array(Buffer.concat(await buildStampedPdfCopy(await buildCombinedPdfInWorker(bookOf(sections), files), {})))
 
-test('wrapped lines keep all characters in order, fit their width, and never begin with a combining mark', (t) => {
+test('wrapped lines keep all characters in order, fit their width, and never begin with a combining mark', async (t) => {
   const sheet = createPdfKitDocument()
   const type = {font: 'regular', size: 12} as const
   const word = fc.constantFrom('น้ำท่วม', 'ผู้ว่าราชการจังหวัด', 'ที่', ' ', '\n', '2570', 'x'.repeat(90), 'กี่'.repeat(60))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, {maxLength: 30}), (words) => {
       const text = words.join('')
       const lines = wrapPdfText(sheet, text, type, 200)

@@ -1,7 +1,7 @@
 import {CFB} from '@e965/xlsx'
 import test from 'ava'
 import {Paragraph} from 'docx'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {allFileKinds, detectFileKind} from '#lib/file-kinds'
 import {toLibreOfficeFormat} from '#lib/pdf/convert-formats.ts'
 import {prepareForConversion} from '#lib/pdf/convert-source.ts'
@@ -20,13 +20,13 @@ test('a file with tracked changes, or with a number format that cannot be rewrit
   t.truthy(await prepareForConversion(buildOneColumnWorkbook([dateCellWithFormat('d/m/yy')], 40, 'xls'), 'xls'))
 })
 
-test('rewriting a number format is idempotent and keeps its quoted text', (t) => {
+test('rewriting a number format is idempotent and keeps its quoted text', async (t) => {
   const piece = fc.constantFrom('[$-th-TH,107]', '[Black]', 'bb', 'ปป', 'd', '/', ';', '\\b', '"bb;ปป"', ' ')
   const property = fc.property(fc.array(piece), (pieces) => {
     const mended = toLibreOfficeFormat(pieces.join('')) ?? '?'
     return toLibreOfficeFormat(mended) === mended && mended.includes('"bb;ปป"') === pieces.includes('"bb;ปป"')
   })
-  t.notThrows(() => fc.assert(property, {seed: 1}))
+  await t.notThrowsAsync(fc.assert(property, {seed: 1}))
 })
 
 test('a legacy Office file is accepted only where that format is allowed, and only without macros or a password', async (t) => {

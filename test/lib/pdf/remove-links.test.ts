@@ -1,7 +1,7 @@
 import {deflateSync, gzipSync} from 'node:zlib'
 import {CFB} from '@e965/xlsx'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {libreOfficeProfileXml} from '#lib/pdf/convert-profile.ts'
 import {removeLinks} from '#lib/pdf/links/remove-links.ts'
 import {unzipParts} from '#lib/zip'
@@ -72,7 +72,7 @@ test('an external URL is removed and the remaining XML is unchanged, whatever it
     space,
     space,
   )
-  const property = fc.asyncProperty(spelling, async ([before, other, prefix, quote, left, right]) => {
+  const property = fc.property(spelling, async ([before, other, prefix, quote, left, right]) => {
     const xml = (target: string) =>
       `<root>${before}<${prefix}any ${other} ${prefix}href${left}=${right}${quote}${target}${quote}/></root>`
     const parts = await unzipParts(await cleaned(await buildOdtWithPicture(xml(address)), 'odt'))
@@ -150,7 +150,7 @@ test('a legacy Office file is rejected if one of its pictures is an SVG with an 
 })
 
 test('picture data in an old Office file is copied unchanged', async (t) => {
-  const property = fc.asyncProperty(fc.uint8Array({minLength: 1, maxLength: 6000, size: 'max'}), async (bytes) =>
+  const property = fc.property(fc.uint8Array({minLength: 1, maxLength: 6000, size: 'max'}), async (bytes) =>
     streamIn(await cleaned(buildOleCompoundFile({Pictures: Buffer.from(bytes)}), 'ppt'), 'Pictures').equals(bytes),
   )
   await t.notThrowsAsync(fc.assert(property, {seed: 1, numRuns: 20}))

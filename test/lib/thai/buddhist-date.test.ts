@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {addDays, formatDay, formatInstant, formatMonth, readThaiDate, thaiDigits} from '#thai'
 import {arbitraryDay} from './days.ts'
 import {getParseError, translateToBothLanguages} from './parse-errors.ts'
@@ -92,9 +92,9 @@ test('every date error has a message in both languages', (t) => {
     t.notThrows(() => translateToBothLanguages(getParseError(readThaiDate(text))!), text)
 })
 
-test('the date parser never throws, and every date that it accepts can be formatted and parsed again', (t) => {
+test('the date parser never throws, and every date that it accepts can be formatted and parsed again', async (t) => {
   const piece = fc.constantFrom(...'0123456789๕/-. :TZ', 'มี.ค.', 'มีนาคม', 'พ.ศ. ', 'วันที่ ', '2531', '1988', ' น.')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string({unit: piece}), fc.string({unit: 'binary'})), (text) => {
       const read = readThaiDate(text)
       if (read.ok) t.deepEqual(readThaiDate(formatDay(read.day, 'th', 'numeric')), read)
@@ -125,8 +125,8 @@ test('a month is shown by its name and year', (t) => {
   t.is(formatMonth('2026-11', 'th', 'short'), 'พ.ย. 2569')
 })
 
-test('a formatted date parses back to the same date', (t) => {
-  fc.assert(
+test('a formatted date parses back to the same date', async (t) => {
+  await fc.assert(
     fc.property(arbitraryDay, fc.constantFrom('short', 'long', 'numeric'), (day, style) => {
       const shown = formatDay(day, 'th', style)
       t.deepEqual(readThaiDate(shown), {ok: true, day})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {cleanLines, cleanText} from '#thai'
 import {getPropertyTestRunCount} from '../../support/property-runs.ts'
 
@@ -34,11 +34,11 @@ test('Thai vowel and tone marks are normalised to one order', (t) => {
   t.is(cleanText('ก\u0e48\u0e38'), cleanText('ก\u0e38\u0e48'))
 })
 
-test('cleaning twice changes nothing more', (t) => {
+test('cleaning twice changes nothing more', async (t) => {
   const pieces = fc.constantFrom(
     ...'กนa e\u0301\u0e4d\u0e32\u0e33\u0e48\u0e49\u0e38\u200b\u200d\ufeff\u00a0\t \n\u2003',
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string({unit: pieces}), fc.string({unit: 'binary'})), (text) => {
       t.is(cleanText(cleanText(text)), cleanText(text))
     }),
@@ -46,7 +46,7 @@ test('cleaning twice changes nothing more', (t) => {
   )
 })
 
-test('the fast path for already clean text gives the same result as full cleaning', (t) => {
+test('the fast path for already clean text gives the same result as full cleaning', async (t) => {
   const long = (text: string) => cleanText(`\u200b${text}`)
   const thai = fc.integer({min: 0x0e00, max: 0x0e7f}).map((code) => String.fromCharCode(code))
   const piece = fc.oneof(
@@ -55,7 +55,7 @@ test('the fast path for already clean text gives the same result as full cleanin
     fc.constantFrom(' ', '  ', 'a', '~', '\u007f', '\n', '\u0301', '\u00a0'),
     fc.string({unit: 'binary'}),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => t.is(cleanText(pieces.join('')), long(pieces.join('')))),
     {numRuns: 2000},
   )

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {readClockTime, thaiDigits} from '#thai'
 
 test('a time of day is parsed from the common Thai formats', (t) => {
@@ -20,9 +20,9 @@ test('text that is not a valid time of day is rejected', (t) => {
     t.is(readClockTime(typed), null, typed)
 })
 
-test('every time of day is parsed from each supported format, in Arabic or Thai digits', (t) => {
+test('every time of day is parsed from each supported format, in Arabic or Thai digits', async (t) => {
   const two = (part: number) => String(part).padStart(2, '0')
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat({max: 23}),
       fc.nat({max: 59}),

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {addDays, addMonths, addYears, bangkokDateTime, bangkokDay, daysBetween, isDay, weekdayOf} from '#thai'
 import {arbitraryDay} from './days.ts'
 
@@ -17,8 +17,8 @@ test('the range of generated test dates ends on 31 December 2100, the last suppo
   t.is(addDays('1858-01-01', 88_753), '2100-12-31')
 })
 
-test('days are counted as the proleptic Gregorian calendar counts them', (t) => {
-  fc.assert(
+test('days are counted as the proleptic Gregorian calendar counts them', async (t) => {
+  await fc.assert(
     fc.property(arbitraryDay, shift, (day, count) => {
       const later = addDays(day, count)
       t.is(later, plain(day).add({days: count}).toString())
@@ -28,14 +28,14 @@ test('days are counted as the proleptic Gregorian calendar counts them', (t) => 
   )
 })
 
-test('adding months keeps the day of the month, or gives the last day of a shorter month', (t) => {
+test('adding months keeps the day of the month, or gives the last day of a shorter month', async (t) => {
   t.is(addMonths('2026-01-31', 1), '2026-02-28')
   t.is(addMonths('2028-01-31', 1), '2028-02-29')
   t.is(addMonths('2026-10-15', 3), '2027-01-15')
   t.is(addMonths('2026-01-15', -1), '2025-12-15')
   t.is(addYears('2028-02-29', 1), '2029-02-28')
   t.is(addYears('2028-02-29', 4), '2032-02-29')
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryDay, fc.integer({min: -1200, max: 1200}), (day, count) => {
       t.is(addMonths(day, count), plain(day).add({months: count}).toString())
     }),
@@ -56,8 +56,8 @@ test('a timestamp without a time zone throws instead of being interpreted in the
   t.throws(() => bangkokDay('2026-09-30T17:00:00'), {instanceOf: RangeError})
 })
 
-test('any timestamp converts to the same Bangkok date and time as with Temporal', (t) => {
-  fc.assert(
+test('any timestamp converts to the same Bangkok date and time as with Temporal', async (t) => {
+  await fc.assert(
     fc.property(fc.date({min: new Date('1950-01-01'), max: new Date('2100-01-01'), noInvalidDate: true}), (date) => {
       const there = Temporal.Instant.from(date.toISOString()).toZonedDateTimeISO('+07:00')
       t.is(bangkokDay(date.toISOString()), there.toPlainDate().toString())

@@ -1,5 +1,5 @@
 // Date generators for property tests.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {addDays, type Day} from '#thai'
 
 /** Any day from 1 January 1858 (พ.ศ. 2401) to 31 December 2100 (พ.ศ. 2643). */

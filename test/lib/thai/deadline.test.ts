@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   addDays,
   addWorkingDays,
@@ -36,8 +36,8 @@ test('adding working days excludes the start date, and skips holidays and weeken
   t.is(addWorkingDays('2026-04-16', -1, calendar), '2026-04-10')
 })
 
-test('adding n working days passes exactly n working days and ends on a working day', (t) => {
-  fc.assert(
+test('adding n working days passes exactly n working days and ends on a working day', async (t) => {
+  await fc.assert(
     fc.property(dayOfTable, fc.integer({min: 1, max: 60}), (day, count) => {
       const reached = addWorkingDays(day, count, calendar)!
       const passed = Array.from({length: daysBetween(day, reached)}, (_, at) => addDays(day, at + 1))
@@ -47,8 +47,8 @@ test('adding n working days passes exactly n working days and ends on a working 
   )
 })
 
-test('adding n working days to a working day and then subtracting n returns the original date', (t) => {
-  fc.assert(
+test('adding n working days to a working day and then subtracting n returns the original date', async (t) => {
+  await fc.assert(
     fc.property(dayOfTable, fc.integer({min: 1, max: 60}), (day, count) => {
       const start = addWorkingDays(day, 1, calendar)!
       const reached = addWorkingDays(start, count, calendar)
@@ -57,8 +57,8 @@ test('adding n working days to a working day and then subtracting n returns the 
   )
 })
 
-test('without holidays, adding five working days to a weekday gives the same weekday of the next week', (t) => {
-  fc.assert(
+test('without holidays, adding five working days to a weekday gives the same weekday of the next week', async (t) => {
+  await fc.assert(
     fc.property(dayOfTable, (day) => {
       if (weekdayOf(day) >= 1 && weekdayOf(day) <= 5) t.is(addWorkingDays(day, 5, empty), addDays(day, 7))
     }),

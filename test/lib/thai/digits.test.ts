@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {arabicDigits, normaliseIdentifierNumber, thaiDigits, toIdentifierComparisonKey} from '#thai'
 
 test('converting between Thai and Arabic digits leaves other characters unchanged', (t) => {
@@ -7,8 +7,8 @@ test('converting between Thai and Arabic digits leaves other characters unchange
   t.is(thaiDigits('ข้อ 1234567890 ก'), 'ข้อ ๑๒๓๔๕๖๗๘๙๐ ก')
 })
 
-test('a number written in Thai digits and back is the same number', (t) => {
-  fc.assert(fc.property(fc.nat(), (number) => t.is(arabicDigits(thaiDigits(String(number))), String(number))))
+test('a number written in Thai digits and back is the same number', async (t) => {
+  await fc.assert(fc.property(fc.nat(), (number) => t.is(arabicDigits(thaiDigits(String(number))), String(number))))
 })
 
 test('normalising an identifier removes only keyboard and spreadsheet artefacts, such as a trailing .0', (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {addDays, fiscalQuarterOf, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {arbitraryDay} from './days.ts'
 
@@ -17,8 +17,8 @@ test('fiscal quarters begin in October, January, April and July', (t) => {
   t.is(fiscalQuarterOf('2027-09-30'), 4)
 })
 
-test('every date lies between the start and end of its fiscal year, and fiscal years have no gaps', (t) => {
-  fc.assert(
+test('every date lies between the start and end of its fiscal year, and fiscal years have no gaps', async (t) => {
+  await fc.assert(
     fc.property(arbitraryDay, (day) => {
       const year = fiscalYearOf(day)
       t.true(fiscalYearStart(year) <= day && day <= fiscalYearEnd(year))

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {PersonIdentifiers} from '#lib/thai/mentions.ts'
 import {isRomanisationOf} from '#lib/thai/romanisation.ts'
 import {findMentionsToRedact, findPersonMentions, redactMentions, thaiDigits} from '#thai'
@@ -43,7 +43,7 @@ test('a text is flagged as identifying a person if it has their house number, bu
     t.false(found(text, {address}), text)
 })
 
-test('a person’s phone number is found and redacted in any format', (t) => {
+test('a person’s phone number is found and redacted in any format', async (t) => {
   const mobile = fc.stringMatching(/^[689]\d{8}$/)
   const gaps = fc.array(fc.constantFrom('', ' ', '-', '.', ') '), {minLength: 9, maxLength: 9})
   const written = fc.property(
@@ -58,15 +58,15 @@ test('a person’s phone number is found and redacted in any format', (t) => {
       return redactMentions(text, mentions) === 'โทร [ปกปิด] ได้'
     },
   )
-  t.notThrows(() => fc.assert(written, {seed: 1, numRuns: getPropertyTestRunCount(100)}))
+  await t.notThrowsAsync(fc.assert(written, {seed: 1, numRuns: getPropertyTestRunCount(100)}))
 })
 
-test('searching for mentions never throws, whatever characters the name, address or phone number contains', (t) => {
+test('searching for mentions never throws, whatever characters the name, address or phone number contains', async (t) => {
   const typed = fc.string({unit: fc.constantFrom(...'นาย ก.1๒/-([\\*+$\n')})
   const any = fc.property(typed, typed, typed, typed, (text, name, address, phone) =>
     findPersonMentions(text + name + address, {name, address, phone, email: name}).every(({start, end}) => start < end),
   )
-  t.notThrows(() => fc.assert(any, {seed: 1, numRuns: getPropertyTestRunCount(200)}))
+  await t.notThrowsAsync(fc.assert(any, {seed: 1, numRuns: getPropertyTestRunCount(200)}))
 })
 
 const mask = (text: string, name: string, namesakes = '') =>

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {formatBaht, readBaht, thaiDigits} from '#thai'
 import {getParseError, translateToBothLanguages} from './parse-errors.ts'
 
@@ -65,8 +65,8 @@ test('an amount is formatted with thousands separators, and with decimals only i
   t.is(formatBaht(-123456789), '-1,234,567.89')
 })
 
-test('a formatted amount parses back to the same amount', (t) => {
-  fc.assert(
+test('a formatted amount parses back to the same amount', async (t) => {
+  await fc.assert(
     fc.property(fc.integer({min: 1, max: 99_999_999_999_999}), fc.boolean(), (satang, isThai) => {
       const shown = formatBaht(satang)
       t.deepEqual(readBaht(isThai ? `${thaiDigits(shown)} บาท` : shown), {ok: true, satang})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {formatNationalId, isNationalId, maskNationalId, readNationalId, thaiDigits} from '#thai'
 import {getParseError, translateToBothLanguages} from './parse-errors.ts'
 
@@ -46,8 +46,8 @@ test('a national ID number is formatted as on the ID card, or masked except for 
   t.is(maskNationalId(valid), 'x-xxxx-xxxxx-12-1')
 })
 
-test('a formatted national ID number parses back to the same number', (t) => {
-  fc.assert(
+test('a formatted national ID number parses back to the same number', async (t) => {
+  await fc.assert(
     fc.property(anyId, (id) => {
       t.deepEqual(readNationalId(formatNationalId(id)), {ok: true, id})
       t.deepEqual(readNationalId(thaiDigits(id)), {ok: true, id})
@@ -55,8 +55,8 @@ test('a formatted national ID number parses back to the same number', (t) => {
   )
 })
 
-test('any twelve digits have exactly one valid check digit', (t) => {
-  fc.assert(
+test('any twelve digits have exactly one valid check digit', async (t) => {
+  await fc.assert(
     fc.property(fc.stringMatching(/^\d{12}$/), (start) => {
       const fitting = [...'0123456789'].filter((last) => isNationalId(start + last))
       const sum = [...start].reduce((total, digit, at) => total + Number(digit) * (14 - (at + 1)), 0)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {hasEquivalentText} from '#services/approvals/decision.ts'
 import {findLinesMissingFromDocument} from '#services/approvals/differences.ts'
 import type {DocumentBlock} from '#services/documents'
@@ -24,7 +24,7 @@ const rowsOf = (text: string) =>
     block.kind === 'table' ? [block.head, ...block.rows].map((row) => row.map(({text}) => text)) : [],
   )
 
-test('every text cleaner replaces the private-use glyphs of legacy Thai fonts with standard characters', (t) => {
+test('every text cleaner replaces the private-use glyphs of legacy Thai fonts with standard characters', async (t) => {
   for (const clean of [cleanText, cleanLines, cleanTextKeepingTabs, buildNormalisedSearchText])
     t.is(clean('ผู\uf70bว\uf70aา'), 'ผู้ว่า')
   const glyphs = range(0xf700, 0xf71a)
@@ -43,7 +43,7 @@ test('every text cleaner replaces the private-use glyphs of legacy Thai fonts wi
     const typed = pasted.map((each) => standard[glyphs.indexOf(each)] ?? each)
     t.is(cleanTextKeepingTabs(pasted.join('')), cleanTextKeepingTabs(typed.join('')))
   })
-  fc.assert(property, seeded)
+  await fc.assert(property, seeded)
 })
 
 test('a search also tries the private-use spelling of text that was pasted from an old PDF', (t) => {
@@ -74,27 +74,27 @@ test('different pasted symbol-font characters are printed as different symbols, 
   t.notRegex([...byPrint.keys()].join(''), /\p{Co}/u)
 })
 
-test('values aligned with any number of tabs end up under the correct column headings', (t) => {
+test('values aligned with any number of tabs end up under the correct column headings', async (t) => {
   const rows = [
     ['รายการ', 'งบประมาณ', 'เบิกจ่าย'],
     ['ค่าวิทยากร', '80,000', '45,000'],
     ['ค่าอาหาร', '900', '700'],
   ]
   t.deepEqual(rowsOf(aligned), rows.slice(0, 2))
-  const property = fc.property(fc.infiniteStream(fc.integer({min: 1, max: 3})), (counts) => {
+  const property = fc.property(fc.iterator(fc.integer({min: 1, max: 3})), (counts) => {
     const text = rows.map((row) => row.join('\t')).join('\n')
-    t.deepEqual(rowsOf(text.replace(/\t/g, () => '\t'.repeat(counts.next().value))), rows)
+    t.deepEqual(rowsOf(text.replace(/\t/g, () => '\t'.repeat(counts.next().value ?? 1))), rows)
   })
-  fc.assert(property, seeded)
+  await fc.assert(property, seeded)
 })
 
-test('the empty cells of a copied table keep their columns', (t) => {
+test('the empty cells of a copied table keep their columns', async (t) => {
   const cell = fc.constantFrom('', '50', 'มี')
   const property = fc.property(fc.array(fc.tuple(fc.constant('ก'), cell, cell), {minLength: 1}), (body) => {
     const rows = [['รายการ', 'รับ', 'จ่าย'], ...body]
     t.deepEqual(rowsOf(rows.map((row) => row.join('\t')).join('\n')), rows)
   })
-  fc.assert(property, seeded)
+  await fc.assert(property, seeded)
 })
 
 test('a row whose columns are ambiguous stays plain text', (t) => {

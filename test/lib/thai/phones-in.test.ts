@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {listPhoneNumbers, thaiDigits} from '#thai'
 
 const cases: [field: string, ...numbers: string[]][] = [
@@ -17,7 +17,7 @@ for (const [field, ...numbers] of cases)
     t.deepEqual(listPhoneNumbers(field), numbers)
   })
 
-test('every phone number in a field is extracted, whatever the format and separator', (t) => {
+test('every phone number in a field is extracted, whatever the format and separator', async (t) => {
   const numbers = fc.uniqueArray(fc.stringMatching(/^0(?:[689]\d{8}|[2-57]\d{7})$/), {minLength: 1, maxLength: 3})
   const between = fc.constantFrom(' ', ',', ' / ', ' หรือ ', '-')
   const within = fc.constantFrom('', '-', ' ', '.')
@@ -26,5 +26,5 @@ test('every phone number in a field is extracted, whatever the format and separa
     t.deepEqual(listPhoneNumbers(field), all)
     t.deepEqual(listPhoneNumbers(thaiDigits(field)), all)
   })
-  fc.assert(property)
+  await fc.assert(property)
 })

@@ -1,12 +1,12 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {createPersonNameMatcher, isSameFullName, isSameName, mentionsName, nameWithoutTitle} from '#thai'
 
-test('a person’s name is found in a text regardless of a preceding title or rank, spacing, punctuation or a following job title', (t) => {
+test('a person’s name is found in a text regardless of a preceding title or rank, spacing, punctuation or a following job title', async (t) => {
   const rank = fc.constantFrom('', 'นาย', 'นาง ', 'น.ส.', 'ดร.', 'ว่าที่ร้อยตรี ', '(')
   const gap = fc.constantFrom('', ' ', '   ', '-', '.', '\u200b', '\u00a0')
   const post = fc.constantFrom('', ')', '.', ' ผู้ว่าราชการจังหวัด', '(แทน)', ', ผวจ.')
-  fc.assert(
+  await fc.assert(
     fc.property(rank, gap, gap, post, (before, within, between, after) => {
       const typed = (surname: string) => `${before}สม${within}ชาย${between}${surname}${after}`
       return mentionsName(typed('ใจดี'), 'นายสมชาย ใจดี') && !mentionsName(typed('ใจดีมาก'), 'นายสมชาย ใจดี')
@@ -29,7 +29,7 @@ const bearer = (title: string, firstName: string, formerNames: string | null = n
   formerNames,
 })
 
-test('a name matches its person whatever personal title and spacing it is written with, and also under a former surname', (t) => {
+test('a name matches its person whatever personal title and spacing it is written with, and also under a former surname', async (t) => {
   const people = ['วราภรณ์', 'สาวิตรี', 'นางนวล', 'คุณัญญา', 'หญิงไทย'].map((name) => bearer('นางสาว', name, `${name} ปากดี`))
   const titles = fc.constantFrom(
     '',
@@ -47,7 +47,7 @@ test('a name matches its person whatever personal title and spacing it is writte
   const gaps = fc.constantFrom('', ' ', '  ', '\u00a0', '\n')
   const cases = fc.tuple(fc.constantFrom(...people), titles, gaps, gaps, fc.constantFrom('ณ นคร', 'ณนคร', 'ปากดี'))
   const match = createPersonNameMatcher(people)
-  for (const [person, title, before, between, surname] of fc.sample(cases, {seed: 2570, numRuns: 300})) {
+  for (const [person, title, before, between, surname] of await fc.sample(cases, {seed: 2570, numRuns: 300})) {
     const written = title + before + person.firstName + between + surname
     t.deepEqual(match(written), [person], written)
     t.deepEqual(match(`${written}มาก`), [])

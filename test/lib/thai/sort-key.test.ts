@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {cleanText, sortKey} from '#thai'
 
 const collator = new Intl.Collator('th')
@@ -32,23 +32,23 @@ const agrees = (t: {is(a: unknown, b: unknown, m?: string): unknown}) => (one: s
   t.is(byKey(sortKey(one), sortKey(other)), sign(one, other), `${one} | ${other}`)
 }
 
-test('sort keys order Thai and Latin names as the Thai collation does', (t) => {
-  fc.assert(fc.property(name, name, agrees(t)), {numRuns: 5000})
+test('sort keys order Thai and Latin names as the Thai collation does', async (t) => {
+  await fc.assert(fc.property(name, name, agrees(t)), {numRuns: 5000})
 })
 
-test('sort keys order nearly identical names as the Thai collation does', (t) => {
-  fc.assert(fc.property(alike, alike, agrees(t)), {numRuns: 10_000})
+test('sort keys order nearly identical names as the Thai collation does', async (t) => {
+  await fc.assert(fc.property(alike, alike, agrees(t)), {numRuns: 10_000})
 })
 
-test('sort keys order a name and its prefix as the Thai collation does', (t) => {
-  fc.assert(
+test('sort keys order a name and its prefix as the Thai collation does', async (t) => {
+  await fc.assert(
     fc.property(name, name, (start, rest) => agrees(t)(start, cleanText(start + rest))),
     {numRuns: 2000},
   )
 })
 
-test('names are ordered by first name, then by surname', (t) => {
-  fc.assert(
+test('names are ordered by first name, then by surname', async (t) => {
+  await fc.assert(
     fc.property(alike, alike, alike, alike, (first, surname, otherFirst, otherSurname) => {
       const expected = sign(first, otherFirst) || sign(surname, otherSurname)
       t.is(byKey(sortKey(first, surname), sortKey(otherFirst, otherSurname)), expected)
@@ -71,15 +71,15 @@ test('sort keys ignore spaces and punctuation, including a tone mark typed on th
   t.is(collator.compare('ก.\u0e48ข', 'กข'), 0)
 })
 
-test('a sort key is printable ASCII of at most 255 characters', (t) => {
-  fc.assert(
+test('a sort key is printable ASCII of at most 255 characters', async (t) => {
+  await fc.assert(
     fc.property(fc.string({unit: 'binary', maxLength: 300}), fc.string({unit: 'grapheme'}), (one, other) => {
       t.regex(sortKey(cleanText(one), cleanText(other)), /^[!-~]{0,255}$/)
     }),
   )
 })
 
-test('a first name and a surname of sixty letters each fit into a sort key without truncation', (t) => {
+test('a first name and a surname of sixty letters each fit into a sort key without truncation', async (t) => {
   const longName = fc
     .array(
       fc.oneof(
@@ -89,7 +89,7 @@ test('a first name and a surname of sixty letters each fit into a sort key witho
       {minLength: 60, maxLength: 60},
     )
     .map((pieces) => cleanText(pieces.join('')).slice(0, 60))
-  fc.assert(
+  await fc.assert(
     fc.property(longName, longName, (first, surname) => {
       t.true(sortKey(first, surname).length < 255)
     }),

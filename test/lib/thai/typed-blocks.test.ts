@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {cleanTextKeepingTabs, parseTextIntoBlocks} from '#thai'
 
 /**
@@ -34,12 +34,12 @@ test('rows with more than twenty cells stay plain text instead of becoming a tab
   t.deepEqual([kinds(20), kinds(21)], [['table'], ['text', 'text']])
 })
 
-test('parsing text into blocks never loses, adds or reorders a character', (t) => {
+test('parsing text into blocks never loses, adds or reorders a character', async (t) => {
   const unit = fc.constantFrom('\t', '\t', '\n', '\r\n', ' ', '-', '•', '1', '๒', '.', '(', ')', 'ก', '"', 'ข\tค\n')
   const signs = (text: string) => text.replace(/[\s|"]/g, '')
   const holds = fc.property(fc.string({unit, maxLength: 60, size: 'max'}), (typed) => {
     t.is(signs(outline(typed).flat().join('')), signs(typed))
     t.is(cleanTextKeepingTabs(cleanTextKeepingTabs(typed)), cleanTextKeepingTabs(typed))
   })
-  fc.assert(holds, {numRuns: 500, seed: 7})
+  await fc.assert(holds, {numRuns: 500, seed: 7})
 })

@@ -14,7 +14,7 @@ type Item = {outcome: string; sentence: string | null; rule: {id: string}; recor
 
 async function itemsOf(who: TestPersonWithClient): Promise<Item[]> {
   const items: Item[] = []
-  for (let next: string | null = '/compliance/results'; next; ) {
+  for (let next: string | null = '/compliance/results'; next;) {
     const page: {items: Item[]; next: string | null} = await readPageJson(who, next)
     items.push(...page.items)
     next = page.next

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Facts, Rule, Subject} from '#core/rules'
 import {
   type Catalogue,
@@ -175,8 +175,8 @@ function early(catalogue: Catalogue, input: Facts, on: Day, own: OfficeDefinedPa
   })
 }
 
-test('a result does not change before its recheck date, for every type of date-dependent rule', (t) => {
-  fc.assert(
+test('a result does not change before its recheck date, for every type of date-dependent rule', async (t) => {
+  await fc.assert(
     fc.property(errandFacts, numbers, near, (facts, own, on) => {
       t.deepEqual(early(errands, facts as Facts, on, own), [])
     }),
@@ -191,7 +191,7 @@ const rulesAbout = (name: string) => ({
   rules: new Map([...shipped.rules].filter(([, {subject}]) => subject.name === name)),
 })
 
-test('a result does not change before its recheck date, for every rule about auditors', (t) => {
+test('a result does not change before its recheck date, for every rule about auditors', async (t) => {
   const facts = fc.record({
     otherDuties: fc.subarray(['finance', 'accounting', 'procurement', 'core-mission']),
     committeeDuties: fc.integer({min: 0, max: 2}),
@@ -201,7 +201,7 @@ test('a result does not change before its recheck date, for every rule about aud
     doneOn: perhaps(near),
   })
   const catalogue = rulesAbout('auditor')
-  fc.assert(
+  await fc.assert(
     fc.property(facts, near, (input, on) => {
       t.deepEqual(early(catalogue, input as Facts, on), [])
     }),
@@ -209,7 +209,7 @@ test('a result does not change before its recheck date, for every rule about aud
   )
 })
 
-test('a result does not change before its recheck date, for every rule about officials', (t) => {
+test('a result does not change before its recheck date, for every rule about officials', async (t) => {
   const catalogue = rulesAbout('official')
   const facts = fc.record(
     {
@@ -226,7 +226,7 @@ test('a result does not change before its recheck date, for every rule about off
     },
     {requiredKeys: ['nationalId', 'birthDate']},
   )
-  fc.assert(
+  await fc.assert(
     fc.property(facts, near, (input, on) => {
       t.deepEqual(early(catalogue, input as Facts, on), [])
     }),

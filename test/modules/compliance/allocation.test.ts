@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Facts} from '#core/rules'
 import {
   createYearlyDutyDateLookup,
@@ -32,17 +32,17 @@ function testAllocation<Act>(name: string, {act, dayOf, deadlineAfter, occurrenc
   const acts = fc.array(act(dayWithin(0, 2000)), {maxLength: 12})
   const recordsBegin = fc.option(dayWithin(0, 2000))
 
-  test(`${name}: performing a recurring duty once fulfils at most one of its occurrences`, (t) => {
+  test(`${name}: performing a recurring duty once fulfils at most one of its occurrences`, async (t) => {
     const property = fc.property(acts, recordsBegin, (all, beginsOn) => {
       const used = occurrences(all, beginsOn, today).flatMap(({facts}) => (facts.doneOn ? [facts.doneOn] : []))
       return used.every(
         (day) => used.filter((each) => each === day).length <= all.filter((each) => dayOf(each) === day).length,
       )
     })
-    t.notThrows(() => fc.assert(property, options))
+    await t.notThrowsAsync(fc.assert(property, options))
   })
 
-  test(`${name}: performing a recurring duty again later never turns a late or overdue occurrence into an on-time one`, (t) => {
+  test(`${name}: performing a recurring duty again later never turns a late or overdue occurrence into an on-time one`, async (t) => {
     let breaches = 0
     const property = fc.property(acts, recordsBegin, act(dayWithin(2000, 2800)), (all, beginsOn, later) => {
       const after = occurrences([...all, later], beginsOn, dayOf(later))
@@ -55,7 +55,7 @@ function testAllocation<Act>(name: string, {act, dayOf, deadlineAfter, occurrenc
         return facts?.countsFrom === countsFrom && [doneOn, doneOn ?? dayOf(later)].some((day) => day === facts?.doneOn)
       })
     })
-    fc.assert(property, options)
+    await fc.assert(property, options)
     t.true(breaches > options.numRuns)
   })
 }
@@ -86,7 +86,7 @@ testAllocation<IntervalDutyCompletion>('intervals', {
   occurrences: intervalsOf,
 })
 
-test('for a duty repeated at intervals, an action recorded for a specific unfulfilled period fulfils only that period', (t) => {
+test('for a duty repeated at intervals, an action recorded for a specific unfulfilled period fulfils only that period', async (t) => {
   const today = addDays(startsOn, 2000)
   const property = fc.property(fc.array(intervalAct(dayWithin(0, 1999)), {maxLength: 6}), (acts) => {
     const before = intervalsOf(acts, null, today)
@@ -98,7 +98,7 @@ test('for a duty repeated at intervals, an action recorded for a specific unfulf
         return before.every((round, index) => after[index]?.act === (round.key === key ? act : round.act))
       })
   })
-  t.notThrows(() => fc.assert(property, options))
+  await t.notThrowsAsync(fc.assert(property, options))
 })
 
 /**

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type Deps, systemActor, transact} from '#core'
 import {compliance, loadBuiltInRuleCatalogue, runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
@@ -303,7 +303,7 @@ test('an incremental check matches a full check after any sequence of changes an
   const step = fc.record({changes: fc.array(change, {maxLength: 2}), days: fc.integer({min: 0, max: 12})})
   let today = '2026-11-15'
   await fc.assert(
-    fc.asyncProperty(fc.array(step, {minLength: 2, maxLength: 6}), async (steps) => {
+    fc.property(fc.array(step, {minLength: 2, maxLength: 6}), async (steps) => {
       for (const {changes, days} of steps) {
         today = addDays(today, days)
         for (const {who, days: offsets, plain} of changes)

@@ -62,7 +62,7 @@ async function everyItem(
   path = '/compliance/results',
 ) {
   const items: Item[] = []
-  for (let next: string | null = path; next; ) {
+  for (let next: string | null = path; next;) {
     const page = (await client.getJson(next)).json()
     items.push(...page.items)
     next = page.next

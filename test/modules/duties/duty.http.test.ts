@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {resolveMonthDayInFiscalYear} from '#modules/duties/list/list.ts'
 import {sessionCookie} from '#services/accounts'
@@ -49,7 +49,7 @@ async function office(t: ExecutionContext) {
 
 onceOf(test)(
   'a checklist due date written as MM-DD falls in the checklist’s fiscal year, and one written as +MM-DD falls in the next',
-  (t) => {
+  async (t) => {
     const holds = fc.property(fc.integer({min: 2560, max: 2600}), fc.nat(364), (year, days) => {
       const due = addDays('2001-01-01', days).slice(5)
       t.deepEqual(
@@ -60,7 +60,7 @@ onceOf(test)(
         [year, year + 1],
       )
     })
-    fc.assert(holds, {seed: 1, numRuns: 200})
+    await fc.assert(holds, {seed: 1, numRuns: 200})
     t.is(resolveMonthDayInFiscalYear(2569, '+10-31'), '2026-10-31')
   },
 )

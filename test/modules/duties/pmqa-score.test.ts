@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   calculatePmqaItemScore,
   calculatePmqaTotals,
@@ -63,7 +63,7 @@ test('levels with `gated: false` add to the score even if a lower level is incom
   )
 })
 
-test('for any answers, levels above an incomplete level add nothing to the score, and meeting another criterion never lowers it', (t) => {
+test('for any answers, levels above an incomplete level add nothing to the score, and meeting another criterion never lowers it', async (t) => {
   const count = fc
     .integer({min: 1, max: 7})
     .chain((all) => fc.record({all: fc.constant(all), done: fc.oneof(fc.constant(all), fc.nat(all))}))
@@ -74,5 +74,5 @@ test('for any answers, levels above an incomplete level add nothing to the score
     const more = counts.map(({done, all}, at) => ({all, done: Math.min(all, done + Number(at === which))}))
     return Math.abs(score - plainly * 100) <= 0.5 && roundToHundredths(calculatePmqaItemScore(levels, more)) >= score
   })
-  t.notThrows(() => fc.assert(holds, {seed: 40, numRuns: 300}))
+  await t.notThrowsAsync(fc.assert(holds, {seed: 40, numRuns: 300}))
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type CascadeIndicatorRef,
   type CascadeNode,
@@ -65,8 +65,8 @@ const generated: Agreement[] = Array.from({length: 30}, (_, at) => ({id: `a${at}
 const idsUnder = (carriers: readonly CascadeNode<CascadeIndicatorRef, Agreement>[]): string[] =>
   carriers.flatMap(({indicator: {id}, carriers: below}) => [id, ...idsUnder(below)])
 
-test('an indicator’s coverage lists exactly its descendants, for any cascade of agreements', (t) => {
-  fc.assert(
+test('an indicator’s coverage lists exactly its descendants, for any cascade of agreements', async (t) => {
+  await fc.assert(
     fc.property(cascade, (all) => {
       const byId = new Map(all.map((each) => [each.id, each]))
       const climbs = (from: CascadeIndicatorRef, to: string): boolean => {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {formatDecimal, formatScore, multiplyDivideRounded, parseScaledDecimal} from '#modules/performance/decimal.ts'
 import {
   calculateIndicatorScore,
@@ -66,8 +66,8 @@ const agreement = fc.constantFrom('1-5' as const, '50-75-100' as const).chain((s
   return fc.record({scale: fc.constant(scale), indicators: fc.array(indicator, {minLength: 1, maxLength: 12})})
 })
 
-test('the scores of randomly generated agreements match an independent calculation', (t) => {
-  fc.assert(
+test('the scores of randomly generated agreements match an independent calculation', async (t) => {
+  await fc.assert(
     fc.property(agreement, ({scale, indicators}) => {
       const rows = indicators.map(({targets, falling, value, weight}) => {
         const inOrder = targets.toSorted((a, b) => (falling ? b - a : a - b))
@@ -84,26 +84,26 @@ test('the scores of randomly generated agreements match an independent calculati
   )
 })
 
-test('decimal numbers are parsed and formatted without losing precision', (t) => {
+test('decimal numbers are parsed and formatted without losing precision', async (t) => {
   t.deepEqual(parseScaledDecimal('๙๙.๙๙ %', 2), {ok: true, units: 9999})
   t.deepEqual(parseScaledDecimal('-1,234.5', 4), {ok: true, units: -12_345_000})
   t.false(parseScaledDecimal('1,23', 4).ok)
   t.false(parseScaledDecimal('0.333', 2).ok)
   t.is(multiplyDivideRounded(1, 1, 2), 1)
   t.is(formatScore(434_565), '4.35')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({min: -1e15 + 1, max: 1e15 - 1}), (value) => {
       t.deepEqual(parseScaledDecimal(formatDecimal(value, 4), 4), {ok: true, units: value})
     }),
   )
 })
 
-test('converting targets to another scoring scale keeps each target at the same relative position on the scale', (t) => {
+test('converting targets to another scoring scale keeps each target at the same relative position on the scale', async (t) => {
   t.deepEqual(convertTargetsToScale([70, 75, 80, 85, 90], '1-5', '50-75-100'), [70, 80, 90])
   t.deepEqual(convertTargetsToScale([90, 80, 60], '50-75-100', '1-5'), [90, 85, 80, 70, 60])
   t.deepEqual(convertTargetsToScale([], '50-75-100', '1-5'), [], 'an indicator without targets has none there either')
   const targets = fc.uniqueArray(fc.integer({min: -1e9, max: 1e9}), {minLength: 3, maxLength: 3})
-  fc.assert(
+  await fc.assert(
     fc.property(targets, fc.integer({min: -1e9, max: 1e9}), (given, each) => {
       const three = given.map((target) => target * 2).sort((a, b) => a - b)
       const own = three

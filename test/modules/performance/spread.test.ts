@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   buildHistogramColumns,
   buildStackedBarSegments,
@@ -18,8 +18,8 @@ test('the mean score is weighted by the number of forms, and each grade has its 
   t.deepEqual(calculateScoreDistribution([], bands), {count: 0, mean: 0, grades: [0, 0, 0]})
 })
 
-test('the bar segments of the ratings are contiguous, add up to 100 % and are each within a hundredth of the exact percentage', (t) => {
-  fc.assert(
+test('the bar segments of the ratings are contiguous, add up to 100 % and are each within a hundredth of the exact percentage', async (t) => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(500), {minLength: 1}), (counts) => {
       const total = counts.reduce((sum, count) => sum + count)
       let end = 0

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {addHoursToInstant} from '#modules/privacy/breach/breach.ts'
 import {runJobs} from '#services/jobs'
 import {addDays, bangkokDateTime, bangkokDay, formatDay} from '#thai'
@@ -30,12 +30,12 @@ const whole = {
 const send = async (who: Client, path: string, form: string, fields: object) =>
   who.postJson(`${path}/${form}`, {version: await readBreachVersion(who, path), ...fields})
 
-test('the 72-hour deadline for reporting a data breach ends three days later at the same Bangkok time', (t) => {
+test('the 72-hour deadline for reporting a data breach ends three days later at the same Bangkok time', async (t) => {
   const holds = fc.property(fc.integer({min: 0, max: 1_000_000}), (minutes) => {
     const at = new Date(Date.UTC(2027, 0, 1, 0, minutes)).toISOString()
     t.is(bangkokDateTime(addHoursToInstant(at, 72)), addDays(bangkokDay(at), 3) + bangkokDateTime(at).slice(10))
   })
-  fc.assert(holds, {seed: 72, numRuns: 50})
+  await fc.assert(holds, {seed: 72, numRuns: 50})
 })
 
 test('a breach is reported in time with the known facts, then supplemented, and the data subjects are notified', async (t) => {

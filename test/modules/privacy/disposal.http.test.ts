@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {systemActor, transact} from '#core'
 import {findRootUnitId} from '#modules/compliance'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
@@ -44,7 +44,7 @@ async function office(t: ExecutionContext, closedMatters = 0) {
   return {...made, ...createRecordDisposalActions(t, made.deps, made), dpo, matters, ids: matters.map(({id}) => id)}
 }
 
-test('a record expires on the day after its retention period ends, including around 29 February', (t) => {
+test('a record expires on the day after its retention period ends, including around 29 February', async (t) => {
   const holds = fc.property(
     fc.nat(1500),
     fc.integer({min: 10, max: 13}),
@@ -55,7 +55,7 @@ test('a record expires on the day after its retention period ends, including aro
       t.is(endedOn <= retentionCutoffDate(today, years), off > 0, `${endedOn} ${years} ${today}`)
     },
   )
-  fc.assert(holds, {seed: 78, numRuns: 400})
+  await fc.assert(holds, {seed: 78, numRuns: 400})
 })
 
 test('a matter is destroyed with its letters, files and merged matters, and the trail records this and still verifies', async (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   allocateSampleToStrata,
   drawEngagementSample,
@@ -14,8 +14,8 @@ const populations = fc
 const countsOf = (population: readonly SamplePopulationMember[]) =>
   new Map([...Map.groupBy(population, ({stratum}) => stratum)].map(([name, members]) => [name, members.length]))
 
-test('each stratum’s allocation never exceeds its size, and is at least one if the sample is large enough', (t) => {
-  fc.assert(
+test('each stratum’s allocation never exceeds its size, and is at least one if the sample is large enough', async (t) => {
+  await fc.assert(
     fc.property(populations, fc.integer({min: 1, max: 70}), (population, size) => {
       const counts = countsOf(population)
       const shares = allocateSampleToStrata(counts, size)
@@ -30,8 +30,8 @@ test('each stratum’s allocation never exceeds its size, and is at least one if
   )
 })
 
-test('the same population, size and seed always draw the same engagements, without duplicates', (t) => {
-  fc.assert(
+test('the same population, size and seed always draw the same engagements, without duplicates', async (t) => {
+  await fc.assert(
     fc.property(populations, fc.integer({min: 1, max: 20}), fc.string(), (population, size, seed) => {
       const drawn = drawEngagementSample(population, size, seed)
       t.deepEqual(drawEngagementSample([...population], size, seed), drawn)
@@ -51,8 +51,8 @@ test('a fixed seed draws a known list of engagements, which must never change', 
   )
 })
 
-test('a sampled engagement is replaced by another from the same stratum until that stratum has none left', (t) => {
-  fc.assert(
+test('a sampled engagement is replaced by another from the same stratum until that stratum has none left', async (t) => {
+  await fc.assert(
     fc.property(populations, fc.string(), (population, seed) => {
       const [first] = drawEngagementSample(population, 1, seed)
       if (!first) return t.fail()

@@ -1,7 +1,7 @@
 // Tests that the same orders and leave give the same pay, in whatever sequence they are recorded around two salary
 // rounds.
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {addDays, formatMonth} from '#thai'
 import {runJobsOrFail, treasuryOfficeName} from '../../support/modules/performance/appraisals.ts'
 import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/modules/salary/late-papers.ts'
@@ -176,7 +176,7 @@ async function play(t: ExecutionContext, given: Case) {
     t.true(Math.abs(each - paid[at]!) < 0.02, `${months[at]![0]}: ${paid[at]} paid, ${each} due`)
 }
 
-const sample = fc.sample(cases, {seed: 2570, numRuns: Number(process.env.ARRIVALS ?? getPropertyTestRunCount(6))})
+const sample = await fc.sample(cases, {seed: 2570, numRuns: Number(process.env.ARRIVALS ?? getPropertyTestRunCount(6))})
 
 for (const given of sample)
   test.serial(
@@ -238,7 +238,7 @@ async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
   t.deepEqual([await office.salaryOf(leaver), await office.salaryOf(newcomer)], due)
 }
 
-const moveSample = fc.sample(moveCases, {
+const moveSample = await fc.sample(moveCases, {
   seed: 2570,
   numRuns: Number(process.env.ARRIVALS ?? getPropertyTestRunCount(6)),
   examples: [{arrivals: ['round', 'round', 'out', 'in', 'amend'], movedOn: '2027-08-16'} as MoveCase],

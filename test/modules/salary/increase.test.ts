@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {calculateIncrease} from '#modules/salary/increase.ts'
 import type {SalaryLaw} from '#modules/salary/law.ts'
 import type {SalaryLineFigures} from '#modules/salary/line/line.store.ts'
@@ -118,8 +118,8 @@ const anyLine = fc
     return lineOf({...own, ...pay, salary, payroll: salary, positionType: row.type})
   })
 
-test('every increase matches a reference calculation to the satang, and never exceeds the ceiling', (t) => {
-  fc.assert(
+test('every increase matches a reference calculation to the satang, and never exceeds the ceiling', async (t) => {
+  await fc.assert(
     fc.property(anyLine, fc.nat(600), (line, percent) => {
       const {raised, specialPay} = calculateIncreaseAtPercent({...line, verdict: 'eligible'}, percent, law)
       t.deepEqual({raised, specialPay}, byHand(line, percent))
@@ -129,8 +129,8 @@ test('every increase matches a reference calculation to the satang, and never ex
   )
 })
 
-test('proposed increase percentages fit the budget minus the reserve, and are as high as the budget and the order of ratings allow unless one reaches the legal limit', (t) => {
-  fc.assert(
+test('proposed increase percentages fit the budget minus the reserve, and are as high as the budget and the order of ratings allow unless one reaches the legal limit', async (t) => {
+  await fc.assert(
     fc.property(fc.array(anyLine, {minLength: 1, maxLength: 30}), fc.nat(50), (lines, reservePercent) => {
       const rates = proposeIncreaseRates({lines, reservePercent, grades, law})
       const eligible = lines.filter(({verdict}) => verdict === 'eligible')
@@ -157,10 +157,10 @@ test('proposed increase percentages fit the budget minus the reserve, and are as
   )
 })
 
-test('no increase is proposed for the lowest rating, and a lower rating never gets more than a higher one in any position type', (t) => {
+test('no increase is proposed for the lowest rating, and a lower rating never gets more than a higher one in any position type', async (t) => {
   const all = [...grades, {grade: '0', from: 0}]
   const graded = fc.tuple(anyLine, fc.constantFrom(...all)).map(([line, {grade}]) => ({...line, grade}))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(graded, {minLength: 1, maxLength: 12}), fc.nat(300), (lines, reservePercent) => {
       const rates = proposeIncreaseRates({lines, reservePercent, grades: all, law})
       const results = lines

@@ -1,6 +1,6 @@
 // The salaries that follow an increase, and their arrears. The amounts are small, so that a reader can check each result.
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   arrearsCutoffDate,
   buildSalaryTimeline,
@@ -132,11 +132,11 @@ test('half a satang is rounded away from zero, so that a refund equals the arrea
   )
 })
 
-test('arrears with a change of rate agree with a calculation from the lengths of the periods', (t) => {
+test('arrears with a change of rate agree with a calculation from the lengths of the periods', async (t) => {
   const dayAt = (offset: number) => new Date(Date.UTC(2027, 0, 1 + offset)).toISOString().slice(0, 10)
   const offsetOf = (month: number) => (Date.UTC(2027, month) - Date.UTC(2027, 0)) / 86_400_000
   const rate = fc.integer({min: -500_000, max: 500_000})
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(450),
       fc.nat(100),
@@ -222,8 +222,8 @@ test('an order that replaces a cancelled increase creates arrears for the full i
   t.deepEqual([april, '2027-05-01'].map(createPayChangeLookup(rows, '5')), [600, 500])
 })
 
-test('the pay differences from an increase and all its amendments add up to the final salary minus the original salary', (t) => {
-  fc.assert(
+test('the pay differences from an increase and all its amendments add up to the final salary minus the original salary', async (t) => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(1200), {minLength: 1, maxLength: 8}), (increases) => {
       const orders = increases.map((increase, at) => row(at + 2, april, 20_000 + increase, ofRound('april')))
       const total = orders.reduce((sum, {id}) => sum + createPayChangeLookup([start, ...orders], id)(april), 0)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {toClientNetwork} from '#lib'
 import {calculateBackoffSeconds, signInRateLimits, toSafeRedirectPath} from '#services/accounts/sign-in/sign-in.ts'
 
@@ -26,8 +26,8 @@ test('the redirect after sign-in rejects external and malformed URLs, and keeps 
   t.is(toSafeRedirectPath('/audit/findings/7#top'), '/audit/findings/7')
 })
 
-test('for any input, the redirect after sign-in stays on the same host', (t) => {
-  fc.assert(
+test('for any input, the redirect after sign-in stays on the same host', async (t) => {
+  await fc.assert(
     fc.property(
       fc.oneof(fc.string(), fc.string({unit: fc.constantFrom('/', '\\', '.', ':', '@', 'a', '\t', ' ', '%')})),
       (to) => {
@@ -40,12 +40,12 @@ test('for any input, the redirect after sign-in stays on the same host', (t) => 
   )
 })
 
-test('the sign-in delay starts after the allowed failures, doubles each time, and never exceeds its maximum', (t) => {
+test('the sign-in delay starts after the allowed failures, doubles each time, and never exceeds its maximum', async (t) => {
   t.deepEqual(
     [1, 4, 5, 6, 7].map((failures) => calculateBackoffSeconds(failures, signInRateLimits.pair)),
     [0, 0, 5, 10, 20],
   )
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({min: 0, max: 1e9}),
       fc.constantFrom(...Object.values(signInRateLimits)),

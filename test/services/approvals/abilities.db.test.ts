@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type Ability,
   type Action,
@@ -34,14 +34,14 @@ async function filled(deps: Deps, units: string[], people: string[]) {
   const unit = fc.constantFrom(...units)
   const whose = fc.constantFrom(...people)
   const whoever = fc.option(whose, {nil: null})
-  const papers = fc.sample(fc.record({unitId: unit, amount, matter: fc.constantFrom(...matters), by: whoever}), {
+  const papers = await fc.sample(fc.record({unitId: unit, amount, matter: fc.constantFrom(...matters), by: whoever}), {
     numRuns: 60,
     seed: 11,
   })
   const decisions = papers.map(
     ({by, ...paper}): DecisionTable => ({...decisionLike, ...paper, id: newId(), proposedBy: by}),
   )
-  const drawn = fc.sample(fc.record({office: fc.constantFrom(...approverOffices), signedBy: whoever}), {
+  const drawn = await fc.sample(fc.record({office: fc.constantFrom(...approverOffices), signedBy: whoever}), {
     numRuns: 180,
     seed: 12,
   })
@@ -49,8 +49,8 @@ async function filled(deps: Deps, units: string[], people: string[]) {
     const paper = decisions[at % decisions.length] ?? decisionLike
     return {...buildDecisionStep(paper, {office, kind: 'opinion', place: Math.floor(at / 60) + 1, round: 1}), signedBy}
   })
-  const mandates = fc
-    .sample(
+  const mandates = (
+    await fc.sample(
       fc.record({
         unitId: unit,
         office: fc.constantFrom(...approverOffices),
@@ -63,7 +63,7 @@ async function filled(deps: Deps, units: string[], people: string[]) {
       }),
       {numRuns: 120, seed: 13},
     )
-    .map((each): MandateTable => ({...mandateLike, ...each, id: newId()}))
+  ).map((each): MandateTable => ({...mandateLike, ...each, id: newId()}))
   await deps.db.transaction().execute(async (db) => {
     for (const row of decisions) await insertDecision(db, row)
     await insertDecisionSteps(db, steps)
@@ -167,7 +167,7 @@ test('for any delegation or acting orders, lists match row-level permissions, an
   })
   const role = fc.option(fc.constantFrom(...roles), {nil: null})
   await fc.assert(
-    fc.asyncProperty(fc.array(mandate, {maxLength: 3}), role, async (mandates, held) => {
+    fc.property(fc.array(mandate, {maxLength: 3}), role, async (mandates, held) => {
       const grants = held
         ? [{id: 'g', role: held, scopeKind: 'unit', scopeId: some[3] ?? null, from: '2020-01-01', to: null}]
         : []

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {modules} from '#app/modules.ts'
 import {approverOffices, type Caller, type Deps, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
@@ -85,7 +85,7 @@ test('after any sequence of actions, a request has at most one current step, and
   holders.push(front, await createTestPerson(deps))
   const ends = new Map<string, number>()
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...routes),
       fc.constantFrom(undefined, undefined, 'information' as const, 'orders' as const),
       fc.constantFrom(...holders),

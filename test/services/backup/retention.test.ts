@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {dailyBackupName, dateOfBackup, selectExpiredBackups} from '#services/backup/retention.ts'
 import {addDays} from '#thai'
 
@@ -22,7 +22,7 @@ test('with no monthly retention only the newest daily backups remain, and files 
   t.deepEqual(selectExpiredBackups(names, '2027-01-02', {days: 1, months: 0}), ['mukda-2027-01-01.backup'])
 })
 
-test('additional backups dated today or later never cause another backup to expire', (t) => {
+test('additional backups dated today or later never cause another backup to expire', async (t) => {
   const today = '2027-01-15'
   const backups = (min: number, max: number) =>
     fc.uniqueArray(
@@ -32,7 +32,7 @@ test('additional backups dated today or later never cause another backup to expi
     )
   const retentions = fc.record({days: fc.integer({min: 1, max: 4}), months: fc.nat(3)})
   let expiredCount = 0
-  fc.assert(
+  await fc.assert(
     fc.property(backups(-120, -1), backups(0, 2), retentions, (past, additional, retention) => {
       const names = [...past, dailyBackupName(today, 1)]
       const expired = selectExpiredBackups(names, today, retention)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {translator} from '#core'
 import {orderApprovalKindName} from '#modules/personnel/order/order.ts'
 import {briefingSections, fitBriefingToPage} from '#services/briefing/briefing.ts'
@@ -17,7 +17,7 @@ import {setConfirmedEmail, startTestMailServer} from '../../support/services/smt
 
 onceOf(test)(
   'every briefing item is either shown or counted among the items that did not fit, and each non-empty section shows at least one item',
-  (t) => {
+  async (t) => {
     const texts = fc.array(fc.string({maxLength: 200, size: 'max'}), {maxLength: 30, size: 'max'})
     const property = fc.property(fc.tuple(texts, texts, texts, texts), (all) =>
       fitBriefingToPage(
@@ -28,7 +28,7 @@ onceOf(test)(
         return items.length + Number(/\d+/.exec(rest ?? '') ?? 0) === length && items.length >= Math.min(length, 1)
       }),
     )
-    t.notThrows(() => fc.assert(property, {seed: 1, numRuns: 30}))
+    await t.notThrowsAsync(fc.assert(property, {seed: 1, numRuns: 30}))
   },
 )
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {CalendarEntry} from '#services/calendar'
 import {formatIcsFeed} from '#services/calendar/ics.ts'
 import {addDays} from '#thai'
@@ -38,9 +38,9 @@ const typed = fc
   .array(fc.constantFrom(...pieces, '\r\nEND:VEVENT\r\nBEGIN:VEVENT\r\n', '{{place}}'), {maxLength: 30})
   .map((some) => `ก${some.join('')}ฮ`)
 
-test('any entry text and Bangkok start time round-trip through three iCalendar parsers, in lines of at most 75 bytes', (t) => {
+test('any entry text and Bangkok start time round-trip through three iCalendar parsers, in lines of at most 75 bytes', async (t) => {
   const two = (number: number) => String(number).padStart(2, '0')
-  fc.assert(
+  await fc.assert(
     fc.property(typed, fc.nat(800), fc.nat(1439), (text, days, minutes) => {
       const day = addDays('2027-01-01', days)
       const startsAt = `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {calculateColumnWidths} from '#services/documents/column-widths.ts'
 
 const text = fc.string({unit: fc.constantFrom(...'กขคงอุ่ี้า 0123456789,\n'), maxLength: 80})
@@ -10,8 +10,8 @@ const table = fc.tuple(fc.integer({min: 1, max: 14}), fc.integer({min: 1, max: 6
   }),
 )
 
-test('property: column widths add up to the available width, and each column gets a minimum width', (t) => {
-  fc.assert(
+test('property: column widths add up to the available width, and each column gets a minimum width', async (t) => {
+  await fc.assert(
     fc.property(table, fc.integer({min: 6000, max: 16000}), (measured, width) => {
       const widths = calculateColumnWidths(measured, width, 120, 160)
       t.is(

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import Handlebars from 'handlebars'
 import {parseDocumentHtml} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
@@ -38,8 +38,8 @@ test('unsupported or malformed HTML is rejected with an error that names the off
   t.throws(() => parseDocumentHtml('<p>ก</p>'), {message: /no whole <main>/})
 })
 
-test('property: any text that a template escapes is parsed back unchanged', (t) => {
-  fc.assert(
+test('property: any text that a template escapes is parsed back unchanged', async (t) => {
+  await fc.assert(
     fc.property(fc.string({unit: 'binary', maxLength: 60}), (text) => {
       t.is(getNodeText(parseDocumentHtml(page(`<p>${Handlebars.escapeExpression(text)}</p>`))), text)
     }),

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {WordingTable} from '#services/documents/tables.ts'
 import {markRestrictedPassage, redactPassages} from '#services/documents/withheld.ts'
 import {selectApplicableWordingVersion} from '#services/documents/wording/current-wording.ts'
@@ -42,12 +42,12 @@ test('validation reports unknown, missing and misplaced placeholders and a lone 
   t.deepEqual(validateWording('{ชื่อ}{เงิน}\r\n {บัญชี}', wording), [])
 })
 
-test('every valid wording prints all required values, and braces within a value are not treated as placeholders', (t) => {
+test('every valid wording prints all required values, and braces within a value are not treated as placeholders', async (t) => {
   const name = '$& {เงิน} {{this}}'
   const tricky = {...wording, required: {...wording.required, ชื่อ: name}}
   const noise = fc.array(fc.constantFrom('ก', ' ', '\n', '# ', '{เหตุผล}', '{', '}', '{บัญชี}'), {maxLength: 3})
   let valid = 0
-  fc.assert(
+  await fc.assert(
     fc.property(noise, noise, (before, after) => {
       const text = `${before.join('')}{ชื่อ}{เงิน}\n{บัญชี}\n${after.join('')}`
       if (validateWording(text, tricky).length > 0) return true

@@ -2,7 +2,7 @@ import {buffer} from 'node:stream/consumers'
 import {read, write} from '@e965/xlsx'
 import test from 'ava'
 import {Document, ExternalHyperlink, ImageRun, InsertedTextRun, Packer, Paragraph, type ParagraphChild} from 'docx'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {readWholeContent} from '#lib'
 import {openZipParts} from '#lib/sheets/parse/zip-parts.ts'
 import {stripUploadMetadata} from '#services/files'
@@ -130,7 +130,7 @@ test('cleaning a workbook removes its author, but a workbook with comments is no
 test('cleaning a corrupted or truncated file never throws', async (t) => {
   const kinds = Object.keys(telling()) as (keyof ReturnType<typeof telling>)[]
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...kinds), fc.nat(), fc.nat(255), fc.nat(), async (kind, at, byte, end) => {
+    fc.property(fc.constantFrom(...kinds), fc.nat(), fc.nat(255), fc.nat(), async (kind, at, byte, end) => {
       const bytes = telling()[kind]
       bytes[at % bytes.length] = byte
       t.true(Buffer.isBuffer((await stripFileMetadata(kind, bytes.subarray(0, end % (2 * bytes.length)))).bytes))

@@ -1,6 +1,6 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {detectFileKind, sanitiseFileName} from '#lib/file-kinds'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
@@ -59,13 +59,13 @@ test('a normally accepted file type is rejected where only other types are allow
   })
 })
 
-test('any uploaded file name is shortened and stripped of paths and invisible characters', (t) => {
+test('any uploaded file name is shortened and stripped of paths and invisible characters', async (t) => {
   t.is(sanitiseFileName('C:\\งาน\\รายงาน.pdf'), 'รายงาน.pdf')
   t.is(sanitiseFileName('../../etc/passwd'), 'passwd')
   t.is(sanitiseFileName('รายงาน\u202Efdp.exe'), 'รายงานfdp.exe')
   t.is(sanitiseFileName('..'), 'file')
   t.is(sanitiseFileName(`${'ก'.repeat(300)}.pdf`), `${'ก'.repeat(116)}.pdf`)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({unit: fc.constantFrom(...'กำไม้/\\"\n\r\u202e\u0000 .aé😀:'), maxLength: 300}), (name) => {
       const tidy = sanitiseFileName(name)
       t.true(tidy.length > 0 && tidy.length <= 120)
@@ -77,7 +77,7 @@ test('any uploaded file name is shortened and stripped of paths and invisible ch
 
 test('random bytes are either accepted as a known file type or rejected with a reason', async (t) => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.uint8Array({maxLength: 400}),
       fc.constantFrom('PK\x03\x04', '%PDF', '', '\x89PNG\r\n\x1a\n'),
       async (tail, head) => {

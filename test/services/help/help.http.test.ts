@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {langs, type Role} from '#core'
 import {headingToAnchor, loadManualPage, manualFiles, manualFileUrl} from '#services/help/manual.ts'
 import {renderManualHtml} from '#services/help/markdown.ts'
@@ -107,7 +107,7 @@ test('raw HTML in the manual is escaped, and a link to a source file is rendered
   t.is(html, '<p>&lt;b&gt;a&lt;/b&gt; b <a href="/help/reference/install#d">c</a></p>\n')
 })
 
-test('a heading anchor keeps Thai vowel and tone marks, and contains no URL delimiters', (t) => {
+test('a heading anchor keeps Thai vowel and tone marks, and contains no URL delimiters', async (t) => {
   t.is(headingToAnchor('Call ก.ธ.จ. ที่นี่?'), 'call-กธจ-ที่นี่')
-  fc.assert(fc.property(fc.string({unit: 'grapheme'}), (text) => !/[\s"#%&<>?/]/.test(headingToAnchor(text))))
+  await fc.assert(fc.property(fc.string({unit: 'grapheme'}), (text) => !/[\s"#%&<>?/]/.test(headingToAnchor(text))))
 })

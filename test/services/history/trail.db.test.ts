@@ -16,7 +16,7 @@ const open = async (t: ExecutionContext) => {
 async function seen(deps: Deps, {caller}: TestPerson, size = 1000) {
   const reached = await loadReadableRecordSets(deps, caller.ability)
   const found: {id: string; subject: string; subjectId: string}[] = []
-  for (let before: string | null = null; ; ) {
+  for (let before: string | null = null; ;) {
     const some = await listReadableEvents(deps.db, caller, reached, {}, before, size)
     found.push(...some)
     const last = some.at(-1)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type Column, readTable} from '#lib/tables'
 import {parsePlanMonths} from '#modules/audit/from-paper/plan-import.actions.ts'
 import {thaiDigits, thaiMonths} from '#thai'
@@ -18,25 +18,25 @@ function read(cell: string | number, more: Partial<Column>) {
   return {value: Number(rows[0]?.values.value), remarks: reading.remarks.length}
 }
 
-test('whole and half days are parsed in all common notations, and other units are rejected', (t) => {
+test('whole and half days are parsed in all common notations, and other units are rejected', async (t) => {
   const days = (text: string) => read(text, {unit: 'วัน'}).value
   const ends = fc.constantFrom('', ' วัน', 'วัน', '.0', '½', ' ½ วัน', ' 1/2', '.5 วัน', ' วันครึ่ง')
-  for (const [whole, end, write] of fc.sample(fc.tuple(fc.nat(180), ends, digits), seeded))
+  for (const [whole, end, write] of await fc.sample(fc.tuple(fc.nat(180), ends, digits), seeded))
     t.is(days(write(whole + end)), whole + (/[½25ค]/.test(end) ? 0.5 : 0), whole + end)
   t.deepEqual(['ครึ่งวัน', 'วันครึ่ง', '½', '1/2 วัน', '.5', '1,200 วัน'].map(days), [0.5, 1.5, 0.5, 0.5, 0.5, 1200])
   for (const text of ['2 ชั่วโมง', '2 ครั้ง', '1/2', '11/2', '2-3 วัน', '1,5', '2 วัน 3 ชั่วโมง'])
     t.is(days(text), Number.NaN, text)
 })
 
-test('a formula result with too many decimals is rounded half up, with a remark for the uploader', (t) => {
-  for (const [sum, parts] of fc.sample(fc.tuple(fc.nat(30_000), fc.constantFrom(2, 3, 7)), seeded))
+test('a formula result with too many decimals is rounded half up, with a remark for the uploader', async (t) => {
+  for (const [sum, parts] of await fc.sample(fc.tuple(fc.nat(30_000), fc.constantFrom(2, 3, 7)), seeded))
     t.deepEqual(read(sum / 100 / parts, {places: 2}), {
       value: Math.round(sum / parts) / 100,
       remarks: sum % parts ? 1 : 0,
     })
 })
 
-test('a cell with several periods yields the months of each period, and not the months between them', (t) => {
+test('a cell with several periods yields the months of each period, and not the months between them', async (t) => {
   const year = [10, 11, 12, 1, 2, 3, 4, 5, 6, 7, 8, 9]
   const period = fc.tuple(fc.nat(11), fc.integer({min: 1, max: 3})).map(([at, length]) => year.slice(at, at + length))
   const style = fc.tuple(
@@ -46,7 +46,7 @@ test('a cell with several periods yields the months of each period, and not the 
     fc.boolean(),
     digits,
   )
-  for (const [periods, [and, to, era, hasDays, write]] of fc.sample(
+  for (const [periods, [and, to, era, hasDays, write]] of await fc.sample(
     fc.tuple(fc.array(period, {minLength: 1, maxLength: 3}), style),
     seeded,
   )) {

@@ -2,7 +2,7 @@
 // happens when the table's title or headings name a different one, such as six-month results uploaded for the
 // nine-month report.
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Cell, Sheet} from '#lib/sheets'
 import {
   buildAuditImportTarget,
@@ -87,8 +87,8 @@ const spelling = fc.tuple(fc.nat(10), fc.boolean()).map(
 )
 const targetOf = (months: Months) => ({period: {from: '2026-10-01', to: ends[months][0]}})
 
-test('the import asks for confirmation only if the table’s title names a period other than the one being imported, in any notation', (t) => {
-  for (const [written, sentFor, spell] of fc.sample(fc.tuple(lengths, lengths, spelling), seeded))
+test('the import asks for confirmation only if the table’s title names a period other than the one being imported, in any notation', async (t) => {
+  for (const [written, sentFor, spell] of await fc.sample(fc.tuple(lengths, lengths, spelling), seeded))
     t.is(
       isAsked(`รายงานผล ${spell(written)}`, targetOf(sentFor)),
       written !== sentFor,
@@ -96,9 +96,9 @@ test('the import asks for confirmation only if the table’s title names a perio
     )
 })
 
-test('among columns for several periods in any order, the column for the target period is read', (t) => {
+test('among columns for several periods in any order, the column for the target period is read', async (t) => {
   const orders = fc.shuffledSubarray<Months>([3, 6, 9, 12], {minLength: 1})
-  for (const [order, sentFor, spell] of fc.sample(fc.tuple(orders, lengths, spelling), seeded)) {
+  for (const [order, sentFor, spell] of await fc.sample(fc.tuple(orders, lengths, spelling), seeded)) {
     const headings = order.map((months) => `ผล ${spell(months)}`)
     const {values, open} = read(withColumns(...headings), targetOf(sentFor))
     const at = order.indexOf(sentFor)
@@ -106,9 +106,9 @@ test('among columns for several periods in any order, the column for the target 
   }
 })
 
-test('whatever a table’s title says, the import either reads the table or asks the user exactly one question', (t) => {
+test('whatever a table’s title says, the import either reads the table or asks the user exactly one question', async (t) => {
   const parts = fc.oneof(fc.constantFrom(...spellings(6), 'ปี', 'พ.ศ.', '-', '/', '31/13/2570', 'ครั้งที่'), fc.string())
-  for (const words of fc.sample(fc.array(parts, {maxLength: 40}), seeded)) {
+  for (const words of await fc.sample(fc.array(parts, {maxLength: 40}), seeded)) {
     const {values, open} = read([sheetOf([[`รายงาน ${words.join(' ')}`], ...plain])])
     t.is(values.length + open.length, 1, words.join(' '))
   }

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {ulid} from 'ulid'
 import {addMs, dayMs} from '#lib'
 import {getNightlyRotation, isInNightlyRotation} from '#services/jobs'
@@ -17,16 +17,16 @@ function countTurns(firstNight: number, ageInDays: number, random: number): numb
 const anyNight = fc.integer({min: 0, max: 4000})
 const anyRandom = fc.double({min: 0, max: 1, maxExcluded: true, noNaN: true})
 
-test('a record older than 400 days is rechecked on exactly one of any 32 consecutive nights', (t) => {
-  const holds = fc.property(anyNight, fc.integer({min: 401, max: 7000}), anyRandom, (...values) => {
-    t.is(countTurns(...values), 1)
+test('a record older than 400 days is rechecked on exactly one of any 32 consecutive nights', async (t) => {
+  const holds = fc.property(anyNight, fc.integer({min: 401, max: 7000}), anyRandom, (night, age, random) => {
+    t.is(countTurns(night, age, random), 1)
   })
-  fc.assert(holds, {numRuns: 100, seed: 96})
+  await fc.assert(holds, {numRuns: 100, seed: 96})
 })
 
-test('a record of the last year is rechecked every night', (t) => {
-  const holds = fc.property(anyNight, fc.integer({min: 0, max: 366}), anyRandom, (...values) => {
-    t.is(countTurns(...values), 32)
+test('a record of the last year is rechecked every night', async (t) => {
+  const holds = fc.property(anyNight, fc.integer({min: 0, max: 366}), anyRandom, (night, age, random) => {
+    t.is(countTurns(night, age, random), 32)
   })
-  fc.assert(holds, {numRuns: 100, seed: 96})
+  await fc.assert(holds, {numRuns: 100, seed: 96})
 })

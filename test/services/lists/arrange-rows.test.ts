@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {hiddenValue, type ListColumn} from '#services/lists'
 import {countRowsByGroup, readSortedFilteredRows, sortRows} from '#services/lists/arrange-rows.ts'
 import {parseListSortAndGrouping, toSortAndGroupParams} from '#services/lists/arrangement.ts'
@@ -60,8 +60,8 @@ test('grouping a list by a date column counts its rows per fiscal year', (t) => 
   t.deepEqual(counts, ['2570: 1', '2571: 2'])
 })
 
-test('a value that the user may not see has no effect on a list’s sort order, group counts or sums', (t) => {
-  fc.assert(
+test('a value that the user may not see has no effect on a list’s sort order, group counts or sums', async (t) => {
+  await fc.assert(
     fc.property(people, fc.boolean(), (rows, isDescending) => {
       const changed = rows.map((row) => (row.isOpen ? row : {...row, pay: 1200 - row.pay}))
       t.deepEqual(idsOf(sortRows(changed, pay, isDescending)), idsOf(sortRows(rows, pay, isDescending)))
@@ -73,7 +73,7 @@ test('a value that the user may not see has no effect on a list’s sort order, 
 test('filtering a list by a group returns exactly the rows counted in that group, and the groups together cover the whole list', async (t) => {
   const twoColumns = fc.shuffledSubarray(columns, {minLength: 2, maxLength: 2})
   await fc.assert(
-    fc.asyncProperty(people, twoColumns, async (rows, [first = unit, second = level]) => {
+    fc.property(people, twoColumns, async (rows, [first = unit, second = level]) => {
       const reached: number[] = []
       for (const group of countRowsByGroup(rows, [first, second], []).groups)
         for (const {key, count} of group.groups) {

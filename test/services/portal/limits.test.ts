@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {calculateOfficialReceiptDate} from '#services/portal/office-hours.ts'
 import {createRateLimiter} from '#services/portal/rate-limiter.ts'
 import {buildDefaultHolidayCalendar} from '#thai'
@@ -16,8 +16,8 @@ test('a submission after closing time, at a weekend or on a holiday counts as re
   t.is(received('2044-01-01', '17:00'), '2044-01-04', 'a year without a table')
 })
 
-test('the rate limiter allows exactly the requests that a token bucket would', (t) => {
-  fc.assert(
+test('the rate limiter allows exactly the requests that a token bucket would', async (t) => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(25), {maxLength: 60}), (pauses) => {
       const own = createRateLimiter({most: 3, seconds: 10})
       let now = 1000

@@ -5,7 +5,7 @@ import {hash} from 'node:crypto'
 import {writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {calculateEventsMerkleRoot, serialiseMerkleLeaf} from '#services/seals/leaves.ts'
 import {
   formatShortTrailSeal,
@@ -56,7 +56,7 @@ const changes: ((text: string) => string)[] = [
 
 once(
   'the verification page and the standalone verifier read an audit trail seal identically, however its text was emailed, typed or saved',
-  (t) => {
+  async (t) => {
     const property = fc.property(
       fc.integer({min: 1, max: 99_999}).map(sealNumber),
       fc.constantFrom<typeof serialiseTrailSeal>(serialiseTrailSeal, formatShortTrailSeal, (seal) =>
@@ -74,7 +74,7 @@ once(
         else t.throws(() => sealsIn(encode(text)), {instanceOf: SyntaxError}, text)
       },
     )
-    fc.assert(property, {seed: 2570, numRuns: 300})
+    await fc.assert(property, {seed: 2570, numRuns: 300})
   },
 )
 

@@ -2,7 +2,7 @@ import {randomBytes} from 'node:crypto'
 import {join} from 'node:path'
 import {mock} from 'node:test'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {eventMac, hashPayload, openDatabase, serialiseEvent, transact} from '#core'
 import {clearRestoreInProgressFlag, setRestoreInProgressFlag} from '#core/db/migration-lease.ts'
 import {newId} from '#lib'
@@ -297,30 +297,33 @@ once('the seal format is stable: a fixed seal always has the same hash', (t) => 
   t.is(sealHash(fixed), 'f3820b8908dd7da1876c9cc269d9a8727e7c52895604967be3755f1253733296')
 })
 
-once('a seal is parsed however an email client wraps or quotes it, but does not match if a character differs', (t) => {
-  const reference = {number: 12, hash: sealHash(fixed)}
-  const text = serialiseTrailSeal(fixed)
-  for (const form of [
-    formatShortTrailSeal(fixed).toUpperCase(),
-    `\uFEFF${text}`,
-    Buffer.from(text, 'utf16le').toString(),
-  ])
-    t.deepEqual(parseSealReference(form), reference)
-  for (const form of [
-    '',
-    formatShortTrailSeal(fixed).slice(0, -1),
-    `${formatShortTrailSeal(fixed)}0`,
-    text.slice(0, -2),
-    text + ' '.repeat(20_000),
-  ])
-    t.is(parseSealReference(form), null)
-  fc.assert(
-    fc.property(fc.nat(text.length - 2), (at) => {
-      t.deepEqual(parseSealReference(`เรียน\r\n> ${text.slice(0, at)}\r\n> ${text.slice(at)}ขอบคุณ`), reference)
-      t.notDeepEqual(
-        parseSealReference(`${text.slice(0, at)}${text[at] === '9' ? '8' : '9'}${text.slice(at + 1)}`),
-        reference,
-      )
-    }),
-  )
-})
+once(
+  'a seal is parsed however an email client wraps or quotes it, but does not match if a character differs',
+  async (t) => {
+    const reference = {number: 12, hash: sealHash(fixed)}
+    const text = serialiseTrailSeal(fixed)
+    for (const form of [
+      formatShortTrailSeal(fixed).toUpperCase(),
+      `\uFEFF${text}`,
+      Buffer.from(text, 'utf16le').toString(),
+    ])
+      t.deepEqual(parseSealReference(form), reference)
+    for (const form of [
+      '',
+      formatShortTrailSeal(fixed).slice(0, -1),
+      `${formatShortTrailSeal(fixed)}0`,
+      text.slice(0, -2),
+      text + ' '.repeat(20_000),
+    ])
+      t.is(parseSealReference(form), null)
+    await fc.assert(
+      fc.property(fc.nat(text.length - 2), (at) => {
+        t.deepEqual(parseSealReference(`เรียน\r\n> ${text.slice(0, at)}\r\n> ${text.slice(at)}ขอบคุณ`), reference)
+        t.notDeepEqual(
+          parseSealReference(`${text.slice(0, at)}${text[at] === '9' ? '8' : '9'}${text.slice(at + 1)}`),
+          reference,
+        )
+      }),
+    )
+  },
+)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {packBuckets, sortUniqueBuckets} from '#core/db/buckets.ts'
 import {calculateSearchBucket, findCandidateSearchBuckets} from '#services/search/bucket.ts'
 import {addDays} from '#thai'
@@ -13,8 +13,8 @@ const entry = fc.record({
   lists: fc.array(fc.integer({min: 0, max: 3}), {minLength: 3, maxLength: 3}),
 })
 
-test('the search index returns exactly the record groups in the date range that match every trigram, newest first, and never splits a day across batches', (t) => {
-  fc.assert(
+test('the search index returns exactly the record groups in the date range that match every trigram, newest first, and never splits a day across batches', async (t) => {
+  await fc.assert(
     fc.property(fc.array(entry, {maxLength: 600, size: 'max'}), fc.option(day), day, (entries, from, to) => {
       // The test splits each trigram's index data over three rows. An entry's `lists[trigram]` says which row (0 to 2)
       // holds the entry, or is 3 if it does not contain that trigram.

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {parseSearchQuery} from '#services/search/query.ts'
 import {buildNormalisedSearchText, thaiDigits} from '#thai'
 
@@ -32,7 +32,7 @@ for (const [typed, ...readings] of cases)
     t.deepEqual(readingsOf(typed), readings)
   })
 
-test('a document number is parsed identically with any label, spacing, digit script and year length', (t) => {
+test('a document number is parsed identically with any label, spacing, digit script and year length', async (t) => {
   const label = fc.constantFrom('เรื่องที่', 'เรื่อง', 'เรื่อง เลขที่', 'Matter no.')
   const space = fc.constantFrom('', ' ', '  ')
   const number = fc.integer({min: 1, max: 99_999})
@@ -44,10 +44,10 @@ test('a document number is parsed identically with any label, spacing, digit scr
     t.is(readingsOf(query).at(-1), `${number}/${year}`)
     t.deepEqual(parseSearchQuery(query).named, {kind: 'matters', number: `${number}/${year}`})
   })
-  fc.assert(property)
+  await fc.assert(property)
 })
 
-test('any query yields at most eight normalised interpretations, and the first contains only characters that were typed', (t) => {
+test('any query yields at most eight normalised interpretations, and the first contains only characters that were typed', async (t) => {
   const piece = fc.constantFrom(...'ที่ เรื่อง อกพ กธจ ก.พ. มห ว 1 70 2/69 / . " “ ” \' \0 A'.split(' '), ' ', ' ', ' ')
   const text = fc.oneof(
     fc.array(piece, {maxLength: 40, size: 'max'}).map((all) => all.join('')),
@@ -66,5 +66,5 @@ test('any query yields at most eight normalised interpretations, and the first c
     const typed = buildNormalisedSearchText(query.replace(/\p{Cc}/gu, ' '))
     for (const word of readings[0].words) t.true([...word].every((letter) => typed.includes(letter)))
   })
-  fc.assert(property, {numRuns: 300})
+  await fc.assert(property, {numRuns: 300})
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {inferRecordKeepingStartDate} from '#services/settings/records-begin.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
@@ -7,12 +7,14 @@ import {seedTestUnits} from '../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {readGeneratedReportLines} from '../../support/services/live.ts'
 
-test('the inferred start of record-keeping is the month of the oldest record, ignoring an outlier more than a year older than the next record', (t) => {
+test('the inferred start of record-keeping is the month of the oldest record, ignoring an outlier more than a year older than the next record', async (t) => {
   t.is(inferRecordKeepingStartDate([]), null)
   t.is(inferRecordKeepingStartDate(['2026-11-20']), '2026-11-01')
   t.is(inferRecordKeepingStartDate(['2026-12-05', '2016-01-15', '2026-03-31']), '2026-03-01')
   const days = fc.array(fc.nat(4000), {minLength: 1}).map((all) => all.map((after) => addDays('2016-01-01', after)))
-  fc.assert(fc.property(days, (all) => all.some((day) => `${day.slice(0, 8)}01` === inferRecordKeepingStartDate(all))))
+  await fc.assert(
+    fc.property(days, (all) => all.some((day) => `${day.slice(0, 8)}01` === inferRecordKeepingStartDate(all))),
+  )
 })
 
 test.serial(

@@ -5,7 +5,7 @@ type Item = {id?: string; href: string | null; name?: string}
 /** Returns an identifier for each row on all pages of a list, in order. */
 export async function readAllRows(client: Client, address: string): Promise<string[]> {
   const rows: string[] = []
-  for (let next: string | null = address; next; ) {
+  for (let next: string | null = address; next;) {
     const page: {items: Item[]; next?: string | null; pager?: {next: string | null}} = (
       await client.getJson(next)
     ).json()

@@ -1,6 +1,6 @@
 // Uploads tables through the import pages and answers the imports' questions.
 import type {ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Role} from '#core'
 import {type ImportTableDefinition, listUnansweredImportQuestions, readTable} from '#lib/tables'
 import {type Client, serve, testDeps} from '../app.ts'
@@ -53,7 +53,7 @@ export async function setUpTableImportOffice(t: ExecutionContext, role: Role) {
   return {deps, id, units, client, page, upload, send, download, answer, answered}
 }
 
-export function assertSameAcrossLayouts<F extends string>(
+export async function assertSameAcrossLayouts<F extends string>(
   t: ExecutionContext,
   clean: TableHeadingsAndRows,
   form: ImportTableDefinition<F>,
@@ -63,7 +63,10 @@ export function assertSameAcrossLayouts<F extends string>(
     return {rows: rows.map(({values, problems}) => ({values, problems})), asked: listUnansweredImportQuestions(reading)}
   }
   const expected = read([])
-  for (const forms of fc.sample(fc.subarray([...tableLayouts]), {seed: 2570, numRuns: getPropertyTestRunCount(60)}))
+  for (const forms of await fc.sample(fc.subarray([...tableLayouts]), {
+    seed: 2570,
+    numRuns: getPropertyTestRunCount(60),
+  }))
     t.deepEqual(read(forms), expected, forms.join())
 }
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {z} from 'zod'
 import {langs, translator} from '#core'
 import {
@@ -100,7 +100,7 @@ test('all validation errors are reported together, one per field and keyed by th
   )
 })
 
-test('for any input, a field returns either a value or an error that has a message in both languages', (t) => {
+test('for any input, a field returns either a value or an error that has a message in both languages', async (t) => {
   const schemas = [
     requiredText(9),
     thaiDate(),
@@ -119,7 +119,7 @@ test('for any input, a field returns either a value or an error that has a messa
     z.strictObject({}),
   ]
   const sent = fc.oneof(fc.string({unit: 'binary'}), fc.anything())
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...schemas), sent, (schema, typed) => {
       const {error} = z.object({x: schema}).safeParse({x: typed})
       const problems = error ? zodErrorToFieldErrors(error) : []

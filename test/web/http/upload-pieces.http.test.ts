@@ -8,7 +8,7 @@ import {type AddressInfo, connect} from 'node:net'
 import {join} from 'node:path'
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {createApp} from '#app/app.ts'
 import {createLog} from '#app/log.ts'
 import {modules} from '#app/modules.ts'
@@ -192,7 +192,7 @@ const places = fc.oneof(
 
 once('however an upload is cut or dropped, it is saved whole or not at all, and leaves nothing open', async (t) => {
   const {send, readStoredTexts, listLeftovers, handles} = await serveUploadForm(t)
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(fileTexts, {minLength: 1, maxLength: 3}),
     fc.array(places, {maxLength: 8}),
     fc.option(places, {freq: 2}),

@@ -32,7 +32,7 @@ const rectangle = ([left = 0, bottom = 0, right = 1, top = 1]: Iterable<number>)
 function toOutline(path: ArrayLike<number>, matrix: number[], isEvenOdd = false): Outline {
   const polygons: Point[][] = []
   let box: Outline['box'] = [Infinity, Infinity, -Infinity, -Infinity]
-  for (let at = 0; at < path.length; ) {
+  for (let at = 0; at < path.length;) {
     const command = path[at++] ?? 0
     if (command === 0) polygons.push([])
     for (const end = at + (coordinateCounts[command] ?? 0); at < end; at += 2) {

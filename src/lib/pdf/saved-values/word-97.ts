@@ -10,7 +10,7 @@ const revisionMarks = new Set([0x0800, 0x0801])
 const valueSizes = [1, 1, 2, 4, 2, 2, null, 3]
 
 function hasRevisionMark(properties: Buffer): boolean {
-  for (let at = 0; at + 3 <= properties.length; ) {
+  for (let at = 0; at + 3 <= properties.length;) {
     const code = properties.readUInt16LE(at)
     const value = properties.readUInt8(at + 2)
     if (revisionMarks.has(code) && value & 1) return true

@@ -82,7 +82,7 @@ async function* streamImpactRows(check: CheckContext, change: RuleChangeTable): 
       )
     )
       continue
-    for (let last: string | null = null; !isCheckAborted(check); ) {
+    for (let last: string | null = null; !isCheckAborted(check);) {
       const records: RuleRecord[] = await loadFactsForCheck(check, deps, ruleSubject, {
         after: last,
         limit: resultsPerTransaction,

@@ -178,7 +178,7 @@ async function firstBreach(
 ): Promise<PredictedBreach | null> {
   for (const [at, {from, record}] of spans.entries()) {
     const end = spans[at + 1]?.from ?? addDays(until, 1)
-    for (let day = from; record && day < end; ) {
+    for (let day = from; record && day < end;) {
       const snapshot = snapshotFacts(ruleSubject.subject, record.facts, day, check.calendar)
       if (!snapshot) break
       const isSuspect = evaluateOutcomeOnly(check, rule, snapshot) === 'breached'

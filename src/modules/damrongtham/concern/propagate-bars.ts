@@ -77,7 +77,7 @@ async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
  */
 export const backfillMatterAccessBars: JobRunner = async (deps, {caller, signal}) => {
   const holders = await listMatterRoleHolders(deps.db, deps.clock.today())
-  for (let rows = await listMattersAwaitingInvolvementCheck(deps.db, ''); rows.length > 0; ) {
+  for (let rows = await listMattersAwaitingInvolvementCheck(deps.db, ''); rows.length > 0;) {
     const ids = rows.map(({id}) => id)
     const added = Map.groupBy(await listPetitionerAddedNotes(deps.db, ids), ({matterId}) => matterId)
     for (const {id, title, what} of rows) {

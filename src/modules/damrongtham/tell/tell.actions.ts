@@ -55,7 +55,7 @@ export async function submitPortalMatter(tx: Tx, deps: Deps, input: PetitionInpu
  */
 export async function loadMatterJoinChain(db: Reader, own: MatterTable): Promise<MatterTable[]> {
   const chain = [own]
-  for (let id = own.joinedToId; id !== null && !chain.some((matter) => matter.id === id); ) {
+  for (let id = own.joinedToId; id !== null && !chain.some((matter) => matter.id === id);) {
     const matter = await matterById(db, id)
     chain.push(matter)
     id = matter.joinedToId

@@ -57,7 +57,7 @@ export async function submitPublicComplaint(
 /** Loads a docket, followed by each docket into which the previous one was merged. */
 export async function loadDocketMergeChain(db: Reader, docketId: string): Promise<DocketTable[]> {
   const chain: DocketTable[] = []
-  for (let id: string | null = docketId; id !== null && !chain.some((docket) => docket.id === id); ) {
+  for (let id: string | null = docketId; id !== null && !chain.some((docket) => docket.id === id);) {
     const docket = await docketById(db, id)
     chain.push(docket)
     id = docket.joinedToId

@@ -146,7 +146,7 @@ async function assertNoAssessorCycle(
   assessorId: string,
 ): Promise<void> {
   const passed = new Set<string>()
-  for (let at: string | null = assessorId; at !== null && !passed.has(at); ) {
+  for (let at: string | null = assessorId; at !== null && !passed.has(at);) {
     passed.add(at)
     at = (await findAssessorInRound(db, roundId, at))?.assessorId ?? null
     if (at === officialId) throw invalidField('assessor', 'appraisal.problem.circle')

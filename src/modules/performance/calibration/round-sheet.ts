@@ -33,7 +33,7 @@ const batchSize = 1000
  */
 export const createBatchedRowStream = <Row>(fetch: (last: Row | null, limit: number) => Promise<Row[]>) =>
   async function* cells(cellsOf: (row: Row) => ExportCellValue[]): AsyncGenerator<ExportCellValue[], undefined> {
-    for (let last: Row | null = null; ; ) {
+    for (let last: Row | null = null; ;) {
       const some: Row[] = await fetch(last, batchSize)
       for (const row of some) yield cellsOf(row)
       last = some.at(-1) ?? null

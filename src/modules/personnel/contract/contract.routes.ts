@@ -112,7 +112,7 @@ async function buildContractsSheet(ctx: Ctx, deps: Deps): Promise<SpreadsheetExp
   const head = (name: string) => t(`personnel.contract.head.${name}`)
   const question = {...params, may: 'export' as const}
   async function* readBatches() {
-    for (let after: DateCursor | null = null; ; ) {
+    for (let after: DateCursor | null = null; ;) {
       const some: ContractRow[] = await listContractRows(db, ability, question, {
         tab: filter.tab,
         after,

@@ -40,7 +40,7 @@ async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Pro
   let done = 0
   await withDeferredOfficialIndexes(tx.db, row.created, async () => {
     for (const outcome of ['created', 'changed'] as const) {
-      for (let after = 0; ; ) {
+      for (let after = 0; ;) {
         const rows = await selectImportRows(tx.db, importId, {outcomes: [outcome], touched: 0, after, limit: batchSize})
         const last = rows.at(-1)
         if (!last) break

@@ -35,7 +35,7 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
   if (touched.length > 0) throw new ImportConflictError(touched)
   let done = 0
   for (const outcome of outcomes) {
-    for (let after = 0; ; ) {
+    for (let after = 0; ;) {
       const rows = await selectImportRows(tx.db, importId, {outcomes: [outcome], touched: 0, after, limit: batchSize})
       const last = rows.at(-1)
       if (!last) break

@@ -108,7 +108,7 @@ const batchSize = 1000
 /** All refused rows with their problems. */
 export async function listRejectedImportRows({db, keys}: RowDeps, {id}: Pick<ImportTable, 'id'>) {
   const rows: DecryptedRow[] = []
-  for (let after = 0; ; ) {
+  for (let after = 0; ;) {
     const some = await selectImportRows(db, id, {outcomes: ['refused'], touched: 0, after, limit: batchSize})
     const last = some.at(-1)
     if (!last) break

@@ -74,7 +74,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
   const {filter, directory, asks} = params
   const t = translatorFor(ctx)
   async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {
-    for (let from: KeysetCursor | null = null; ; ) {
+    for (let from: KeysetCursor | null = null; ;) {
       const some: PositionWithHolders[] = await readPositions(deps, caller.ability, asks, {from, limit: batchSize})
       for (const each of some) yield cellsOf(each, directory, t)
       const last = some.at(-1)?.row

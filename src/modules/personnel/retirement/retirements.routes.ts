@@ -57,7 +57,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
   const of = (name: string) => t(`personnel.official.${name}`)
   const question = {...params, may: 'export' as const}
   async function* usualRows() {
-    for (let after: DateCursor | null = null; ; ) {
+    for (let after: DateCursor | null = null; ;) {
       const some: Retirement[] = await listRetirements(db, ability, question, {after, limit: batchSize})
       const last = some.at(-1)
       if (!last) return

@@ -63,7 +63,7 @@ const iconOf = {rename: 'pencil', move: 'chevron-right', merge: 'link', close: '
 
 function crumbsOf(units: readonly Unit[], unit: Unit, t: Translate) {
   const above: {label: string; href: string | null}[] = []
-  for (let each = units.find(({id}) => id === unit.parentId); each; ) {
+  for (let each = units.find(({id}) => id === unit.parentId); each;) {
     const {id, name, parentId} = each
     above.unshift({label: name, href: pathOf(id)})
     each = above.length > units.length ? undefined : units.find((next) => next.id === parentId)

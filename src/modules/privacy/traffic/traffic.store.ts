@@ -54,7 +54,7 @@ const batchSize = 500
 
 /** Yields the traffic log entries of a period in batches, oldest first. */
 export async function* streamTrafficEntries(db: Reader, from: string, before: string) {
-  for (let last = {at: from, id: ''}; ; ) {
+  for (let last = {at: from, id: ''}; ;) {
     const {at, id} = last
     const some = await db
       .selectFrom('trafficLine')

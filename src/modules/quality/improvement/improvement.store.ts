@@ -98,7 +98,7 @@ export const listUnplannedImprovements = async (db: Reader, unitIds: readonly st
  */
 export async function listImprovementLineageIds(db: Reader, row: ImprovementActionTable): Promise<string[]> {
   const ids = [row.id]
-  for (let id = row.carriedFromId; id !== null; ) {
+  for (let id = row.carriedFromId; id !== null;) {
     ids.push(id)
     const earlier = await db
       .selectFrom('improvementAction')

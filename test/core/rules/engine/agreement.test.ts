@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Outcome, Rule} from '#core/rules'
 import {
   type Catalogue,
@@ -57,7 +57,7 @@ const someRule = fc
 for (const rule of shipped.rules.values())
   test(`the compiled closures and the rule engine give the same result for ${rule.id}`, async (t) => {
     await fc.assert(
-      fc.asyncProperty(arbitraryPartialFacts(rule.subject), async (facts) => {
+      fc.property(arbitraryPartialFacts(rule.subject), async (facts) => {
         const {closures, engine} = await both(rule, facts)
         t.deepEqual(closures, engine)
       }),
@@ -68,7 +68,7 @@ for (const rule of shipped.rules.values())
 test('the compiled closures and the rule engine give the same result for any rule and any facts', async (t) => {
   const seen = new Set<Outcome>()
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       someRule,
       fc.array(arbitraryPartialFacts(testRuleSubject), {minLength: 5, maxLength: 10}),
       async (rule, subjects) => {
@@ -86,7 +86,7 @@ test('the compiled closures and the rule engine give the same result for any rul
 
 test('adding missing facts never changes an outcome that was already decided', async (t) => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       someRule,
       arbitraryPartialFacts(testRuleSubject),
       arbitraryCompleteFacts(testRuleSubject),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Fact, FactType, Subject} from '#core/rules'
 import {addDays} from '#thai'
 import type {Json} from './matter.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {sumDecimals} from '#core/rules/decimal.ts'
 
 test('decimals are added without floating-point error', (t) => {
@@ -11,8 +11,8 @@ test('decimals are added without floating-point error', (t) => {
   t.is(sumDecimals([]), 0)
 })
 
-test('a sum of hundredths is exact', (t) => {
-  fc.assert(
+test('a sum of hundredths is exact', async (t) => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({min: -1_000_000, max: 1_000_000}), {maxLength: 20}), (hundredths) => {
       t.is(sumDecimals(hundredths.map((each) => each / 100)), hundredths.reduce((sum, each) => sum + each, 0) / 100)
     }),

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {evaluateSubjects} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {arbitraryPartialFacts, generatedDateRangeMidpoint} from './arbitrary.ts'
@@ -39,7 +39,7 @@ test('batch evaluation returns a result with reasons for every record, including
 
 test('batch evaluation gives the same result as evaluating one subject', async (t) => {
   await fc.assert(
-    fc.asyncProperty(arbitraryPartialFacts(testRuleSubject), async (facts) => {
+    fc.property(arbitraryPartialFacts(testRuleSubject), async (facts) => {
       const {evaluations} = await evaluateSubjects(catalogue, 'matter', [{id: '1', facts}], {
         asOf: generatedDateRangeMidpoint,
         calendar: songkranCalendar,

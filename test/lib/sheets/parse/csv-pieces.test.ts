@@ -1,9 +1,9 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {sheetLimits} from '#lib/sheets'
 import {parseCsvSheets} from '#lib/sheets/parse'
 
-test('a large CSV file is parsed correctly even when a chunk ends inside a character, a line break or quotes', (t) => {
+test('a large CSV file is parsed correctly even when a chunk ends inside a character, a line break or quotes', async (t) => {
   const cell = fc.string({unit: fc.constantFrom('ก', 'a', '"', ',', '\n'), maxLength: 30}).map((text) => `ข\n${text}ค`)
   const encoding = fc.constantFrom<BufferEncoding>('utf8', 'utf16le')
   const property = fc.property(cell, encoding, fc.constantFrom('\n', '\r\n'), (text, encoding, lineEnd) => {
@@ -12,5 +12,5 @@ test('a large CSV file is parsed correctly even when a chunk ends inside a chara
     const [sheet] = parseCsvSheets(Buffer.from(`\ufeff${lines.join(lineEnd)}`, encoding), sheetLimits)
     return JSON.stringify(sheet?.rows.map(({cells}) => cells)) === JSON.stringify(rows)
   })
-  t.notThrows(() => fc.assert(property, {numRuns: 8}))
+  await t.notThrowsAsync(fc.assert(property, {numRuns: 8}))
 })

@@ -63,7 +63,7 @@ test('a written CSV file reads back unchanged, and cells that look like formulas
     fc.constantFrom('=1+1', "'=1+1", "'", 'a,=b', '+66', '-', '@x', '\ta', '"', 'a\r\nb'),
   )
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(text, text), {minLength: 1, maxLength: 5}), async (rows) => {
+    fc.property(fc.array(fc.tuple(text, text), {minLength: 1, maxLength: 5}), async (rows) => {
       const bytes = await writeCsv({headings: ['ชื่อ', 'นามสกุล'], rows})
       t.deepEqual(
         parse(bytes)
@@ -85,7 +85,7 @@ test('a CSV export writes numbers unescaped and dates in the Thai short format',
 
 const cellsOf = (bytes: Uint8Array | string) => parse(bytes).rows.map(({cells}) => cells)
 
-test('a table is parsed identically with any separator, encoding and title lines above it', (t) => {
+test('a table is parsed identically with any separator, encoding and title lines above it', async (t) => {
   const value = fc.constantFrom('25,470', 'น้ำฝน', 'เธอ', '12 ม.3, ต.มุก, อ.เมือง', 'ก; ข', '11', '123', 'สอง\nบรรทัด')
   const table = fc
     .integer({min: 2, max: 5})
@@ -108,7 +108,7 @@ test('a table is parsed identically with any separator, encoding and title lines
       t.deepEqual(cellsOf(encode(all.map((row) => row.map(field).join(separator)).join('\r\n'))), all)
     },
   )
-  fc.assert(property, {seed: 1, numRuns: 400})
+  await fc.assert(property, {seed: 1, numRuns: 400})
 })
 
 test('UTF-16 without a byte order mark is either read or refused, and is never read in the wrong byte order', async (t) => {

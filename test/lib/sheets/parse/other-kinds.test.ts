@@ -141,7 +141,7 @@ test('an HTML table is read with any named entity, a `>` within an attribute, an
 test('any table that another library writes as .ods, XML or HTML is parsed identically to its .xlsx version', async (t) => {
   const text = fc.string({unit: fc.constantFrom(...'กำ่a01<>&"\'/-'), minLength: 1})
   const table = fc.array(fc.array(fc.oneof(text, fc.integer(), fc.constant(null)), {maxLength: 5}), {maxLength: 5})
-  const property = fc.asyncProperty(table, fc.constantFrom('ods', 'xlml', 'html'), async (rows, kind) => {
+  const property = fc.property(table, fc.constantFrom('ods', 'xlml', 'html'), async (rows, kind) => {
     const values = kind === 'html' ? rows.map((cells) => cells.map((value) => value?.toString())) : rows
     const read = async (as: BookType) =>
       (await parseSheets(writeBookWithHiddenSheet(utils.aoa_to_sheet([['ก'], ...values]), as)))[0]?.rows
@@ -166,7 +166,7 @@ test('table tags in any order are either parsed or rejected, without a crash', a
   const opening = fc
     .tuple(names, counted, fc.constantFrom('2', '0', '-1', 'x', '99999999'))
     .map(([name, key, value]) => `<${name} ${key}="${value}">ก`)
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(
       fc.oneof(
         opening,

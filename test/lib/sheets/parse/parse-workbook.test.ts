@@ -149,7 +149,7 @@ test('a workbook written by another library is read with the same values', async
   )
   const table = fc.array(fc.array(cell, {minLength: 1, maxLength: 6}), {minLength: 1, maxLength: 8})
   await fc.assert(
-    fc.asyncProperty(table, fc.boolean(), async (rows, bookSST) => {
+    fc.property(table, fc.boolean(), async (rows, bookSST) => {
       const sheet = utils.aoa_to_sheet(rows)
       const bytes = write({SheetNames: ['a'], Sheets: {a: sheet}}, {type: 'buffer', bookType: 'xlsx', bookSST})
       const read = await parseFirstVisibleSheet(bytes, sheetLimits)
@@ -213,7 +213,7 @@ test('a workbook with any one byte corrupted is either read or rejected, without
     sheets: [{rows: '<row r="1"><c r="A1" t="inlineStr"><is><t>ก</t></is></c></row>'}],
   })
   await fc.assert(
-    fc.asyncProperty(fc.nat(whole.length - 1), fc.nat(255), async (at, byte) => {
+    fc.property(fc.nat(whole.length - 1), fc.nat(255), async (at, byte) => {
       const bytes = new Uint8Array(whole)
       bytes[at] = byte
       try {

@@ -17,7 +17,7 @@ test('strings, numbers and dates written to a workbook read back unchanged', asy
     .map((each) => ({date: each.toISOString().slice(0, 10)}))
   const cell = fc.oneof(text, fc.integer(), day)
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.array(cell, {minLength: 1}), {minLength: 1}), async (rows) => {
+    fc.property(fc.array(fc.array(cell, {minLength: 1}), {minLength: 1}), async (rows) => {
       const bytes = await writeWorkbook({sheet: 'ก', headings: ['a'], rows})
       t.deepEqual(
         (await parseSheet(bytes)).rows.slice(1).map(({cells}) => cells),

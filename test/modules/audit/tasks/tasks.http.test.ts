@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {todayPage} from '#app/today.page.ts'
 import {anonymousActor, translator} from '#core'
 import {newId} from '#lib'
@@ -139,10 +139,10 @@ test('a reply owed to an external body is a task for all auditors; a tort case i
   )
 })
 
-onceOf(test)('every task appears on Today exactly once, whatever its due date', (t) => {
+onceOf(test)('every task appears on Today exactly once, whatever its due date', async (t) => {
   const today = '2027-01-15'
   const days = fc.option(fc.integer({min: -20, max: 20}).map((count) => addDays(today, count)))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(days, days), {maxLength: 12}), (all) => {
       const labels = {label: {key: 'layout.today'}, about: {key: 'layout.today'}}
       const tasks = all.map(([dueOn, cameOn], at) => ({...labels, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {rescaleMeetingTime} from '#modules/committee/correction/correction.ts'
 import {
   agendaItemInput,
@@ -88,13 +88,13 @@ test('a meeting’s record can be corrected with a reason, even after the minute
   t.is((await secretary.post(record, {...real, came})).status, 409)
 })
 
-test('correcting a meeting’s start and end times keeps its events in order and within those times', (t) => {
+test('correcting a meeting’s start and end times keeps its events in order and within those times', async (t) => {
   const at = fc.integer({min: 0, max: 10_000}).map((minutes) => new Date(minutes * 60_000).toISOString())
   const span = fc.tuple(at, at).map((pair) => {
     const [from = '', to = ''] = pair.toSorted()
     return {from, to}
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(at), span, span, (moments, was, is) => {
       const moved = moments.toSorted().map((each) => rescaleMeetingTime(each, was, is))
       t.deepEqual(moved, moved.toSorted())

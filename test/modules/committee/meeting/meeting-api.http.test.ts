@@ -66,7 +66,7 @@ test('a program lists the meetings of the page in its order, and only those that
   const committeeId = await insertTestCommittee(deps, unitId, {name: 'คณะทำงานอื่น'})
   const other = await post('/meetings', {committeeId, heldOn: '20/1/2570', startsAt: '13:30', place: 'ห้อง 2'})
   const onPages = []
-  for (let next = '/meetings'; next; ) {
+  for (let next = '/meetings'; next;) {
     const page = await read(next)
     onPages.push(...page.items)
     next = page.next

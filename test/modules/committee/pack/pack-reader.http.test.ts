@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {createBucketIndex} from '#core'
 import {runJobs} from '#services/jobs'
 import {thaiDigits} from '#thai'
@@ -40,13 +40,13 @@ async function numbered(t: ExecutionContext) {
   return {...office, paper, secretPaper}
 }
 
-test('a page number is parsed with Thai or Arabic digits, a prefix or a letter suffix', (t) => {
+test('a page number is parsed with Thai or Arabic digits, a prefix or a letter suffix', async (t) => {
   const ways = fc.tuple(
     fc.constantFrom('', 'หน้า ', 'P. ', '0'),
     fc.integer({min: 1, max: 9999}),
     fc.constantFrom('', 'ก', ' ขก', 'ก/1'),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(ways, ([word, number, letters]) =>
       [`${number}`, thaiDigits(`${number}`)].every(
         (digits) => parseEnteredPageNumber(word + digits + letters) === number + letters.trim(),

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {comparePageLabels, reservePageLabels} from '#modules/committee/pack/page-numbers.ts'
 
 function after(...editions: Record<string, number>[]) {
@@ -17,7 +17,7 @@ test('inserted pages get lettered numbers, and a page can be inserted between an
   t.regex(after(first, {a: 45, z: 1}), /1อ 1ฮ 1กก 1กข \| 2$/)
 })
 
-test('after any additions, moves, resizes and withdrawals, page numbers stay with their sections and in order', (t) => {
+test('after any additions, moves, resizes and withdrawals, page numbers stay with their sections and in order', async (t) => {
   const section = fc.tuple(fc.constantFrom(...'abcdefghij'), fc.constantFrom(1, 2, 3, 50))
   const edition = fc.uniqueArray(section, {selector: ([id]) => id, minLength: 1})
   const property = fc.property(fc.array(edition), (editions) => {
@@ -36,5 +36,5 @@ test('after any additions, moves, resizes and withdrawals, page numbers stay wit
       reserved = next
     }
   })
-  fc.assert(property, {numRuns: 60})
+  await fc.assert(property, {numRuns: 60})
 })

@@ -1,7 +1,7 @@
 // Each generated meeting is recorded twice: live on the room page, and a week later on the proceedings page.
 import assert from 'node:assert/strict'
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {setUpMeetingWithManualClock} from '../../../support/modules/committee/meeting-room.ts'
 import {agendaItemInput} from '../../../support/modules/committee/meetings.ts'
 import {
@@ -155,7 +155,7 @@ const withoutIds = (document: unknown) =>
 
 test('a meeting has the same minutes whether it was recorded live or typed later in any order', async (t) => {
   await fc.assert(
-    fc.asyncProperty(meetings, async (meeting) => {
+    fc.property(meetings, async (meeting) => {
       const live = await recordLive(t, meeting)
       const minutes = withoutIds(await live.minutes())
       // Submitting the page of a live meeting unchanged must not change its minutes.

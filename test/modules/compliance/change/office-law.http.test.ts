@@ -82,7 +82,7 @@ onceOf(test)(
     t.is(await title(), shipped)
     mock.timers.tick(2000)
     // Polls, because nothing signals when the timer's query has finished.
-    for (let tries = 0; tries < 200 && (await title()) === shipped; ) tries++
+    for (let tries = 0; tries < 200 && (await title()) === shipped;) tries++
     t.is(await title(), shorter.title)
     t.like(await runComplianceCheck(other, {full: true}), {outcomes: {breached: 1}, changed: 0})
 

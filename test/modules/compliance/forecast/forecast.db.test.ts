@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Deps} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {newId} from '#lib'
@@ -55,7 +55,7 @@ once(
       )
     let foreseen = 0
     await fc.assert(
-      fc.asyncProperty(worlds, async ({of, first, second, daysBefore, changesAfter, backAfter, ...world}) => {
+      fc.property(worlds, async ({of, first, second, daysBefore, changesAfter, backAfter, ...world}) => {
         const {recordsBegan, onlyBetween, declares} = world
         const {ruleSubject, rule} = of()
         const asOf = addDays(first.asOf, -daysBefore)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {calculateReminderDueDate} from '#modules/damrongtham/link/rule-subject.ts'
 import {closeUnit, mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {runJobs} from '#services/jobs'
@@ -69,7 +69,7 @@ test('reminders missed while the server was down are issued afterwards, and an a
   t.is((await link.page()).entries[0].what, 'เตือนครั้งที่ 3')
 })
 
-test('each reminder follows the previous one by its configured interval', (t) => {
+test('each reminder follows the previous one by its configured interval', async (t) => {
   const pauses = fc.array(fc.integer({min: 1, max: 90}), {minLength: 3, maxLength: 3})
   const holds = fc.property(fc.nat(3000), pauses, (offset, pauses) => {
     const from = addDays('2024-01-01', offset)
@@ -79,7 +79,7 @@ test('each reminder follows the previous one by its configured interval', (t) =>
       pauses,
     )
   })
-  fc.assert(holds, {numRuns: 30, seed: 30})
+  await fc.assert(holds, {numRuns: 30, seed: 30})
 })
 
 test('an agency that returns a referral can name the right agency, and the centre forwards it in one step', async (t) => {

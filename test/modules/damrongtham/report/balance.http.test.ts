@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {formatCellAsText, readSheets} from '#lib/sheets'
 import {damrongtham} from '#modules/damrongtham'
 import {referralRuleSubject} from '#modules/damrongtham/link/rule-subject.ts'
@@ -197,7 +197,10 @@ test('for random actions recorded late, opening balance + in − out = closing b
   const {head, sorted, receive, act, read} = await setUpCentre(t)
   const leading = await receive()
   const step = fc.record({after: fc.nat(35), choice: fc.nat(5)})
-  const lives = fc.sample(fc.tuple(fc.nat(60), fc.array(step, {minLength: 2, maxLength: 5})), {seed: 91, numRuns: 30})
+  const lives = await fc.sample(fc.tuple(fc.nat(60), fc.array(step, {minLength: 2, maxLength: 5})), {
+    seed: 91,
+    numRuns: 30,
+  })
   const changes = [{day: '2026-09-01', by: 1}]
   for (const [start, steps] of lives) {
     let day = addDays('2026-09-01', start)

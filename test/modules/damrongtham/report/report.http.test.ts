@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {transact} from '#core'
 import {fixedDateClock} from '#lib'
 import {formatCellAsText, readSheets} from '#lib/sheets'
@@ -44,7 +44,7 @@ const life = fc.record({
 test('every monthly and annual report table matches an independent count', async (t) => {
   const {matter, on, report} = await office(t)
   const lives = []
-  for (const {start, topic, nature, steps} of fc.sample(life, {seed: 30, numRuns: 80})) {
+  for (const {start, topic, nature, steps} of await fc.sample(life, {seed: 30, numRuns: 80})) {
     const receivedOn = addDays('2026-08-25', start)
     const {id} = await matter({receivedOn, topic, nature})
     const days = [{day: receivedOn, state: 'new', topic}]
@@ -119,10 +119,10 @@ test('an invalid or future period defaults to the current month', (t) => {
     })
 })
 
-test('no suppressed small count can be derived from the chart’s totals', (t) => {
+test('no suppressed small count can be derived from the chart’s totals', async (t) => {
   const places = ['ก', 'ข', 'ค'].map((district) => ({district, subdistricts: ['1', '2', '3']}))
   const counts = fc.array(fc.integer({min: 0, max: 9}), {minLength: 9, maxLength: 9})
-  for (const some of fc.sample(counts, {seed: 30, numRuns: 300})) {
+  for (const some of await fc.sample(counts, {seed: 30, numRuns: 300})) {
     const groups = some.map((count, at) => ({
       district: 'กขค'[at % 3] ?? '',
       subdistrict: `${1 + Math.floor(at / 3)}`,

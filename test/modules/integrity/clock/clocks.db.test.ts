@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {modules} from '#app/modules.ts'
 import {translator} from '#core'
 import {percentRoundedDown} from '#core/rules'
@@ -53,7 +53,7 @@ const byName = <T extends {name: string}>(all: T[]) => all.toSorted((one, other)
 test('the deadlines of any generated case match an independent calculation from the law and the calendar', async (t) => {
   const law = await shippedLaw(t)
   const seen = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(stories, (story) => {
       const found = timed(story, law).map(({name, lastDay, metOn}) => ({name, lastDay, metOn}))
       for (const {name} of found) seen.add(name)
@@ -103,7 +103,7 @@ function judged(story: CaseScenario, id: string) {
 test('a compliance rule is breached if any of its deadlines was missed, and otherwise takes its due date from a pending deadline', async (t) => {
   const law = await shippedLaw(t)
   const seen = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(stories, (story) => {
       const all = timed(story, law)
       for (const [id, names] of Object.entries(clocksOfRule)) {
@@ -140,7 +140,7 @@ test('every legal time limit has a rule, and every deadline has Thai labels', as
 
 test('forms and rules calculate the same salary deduction and the same quorums', async (t) => {
   const law = await shippedLaw(t)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({min: 1, max: 200_000_00}), fc.constantFrom(2, 4), (salary, percent) => {
       assert.equal(percentRoundedDown(salary / 100, percent, 10) * 100, calculateSalaryCut(salary, percent, 10_00))
     }),

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Actor, Role} from '#core'
 import {newId} from '#lib'
 import {type DocketAction, findReadableDocket, selectAccessibleDockets} from '#modules/integrity/docket/access.store.ts'
@@ -79,7 +79,7 @@ test('the SQL filter matches the reference implementation for any roles, mandate
   const {named} = await seedTestUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id
   const elsewhere = named('สำนักงานคลังจังหวัดมุกดาหาร').id
-  const all = fc.sample(docket, {numRuns: 80, seed: 56}).map((each) => ({...each, id: newId()}))
+  const all = (await fc.sample(docket, {numRuns: 80, seed: 56})).map((each) => ({...each, id: newId()}))
   const recorded = {recordedAt: deps.clock.now(), recordedByName: '-'}
   const usual = {
     ...recorded,
@@ -111,7 +111,7 @@ test('the SQL filter matches the reference implementation for any roles, mandate
     .values(within(({bars}) => bars))
     .execute()
 
-  const agrees = fc.asyncProperty(reader, some(...all), async (who, one) => {
+  const agrees = fc.property(reader, some(...all), async (who, one) => {
     const actor: Actor = {
       ...who,
       kind: 'account',

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type SuppressibleCount, suppressSmallCounts} from '#lib'
 import {complaintCategories} from '#modules/integrity'
 import {complaintChannels} from '#modules/integrity/docket/docket.ts'
@@ -29,7 +29,7 @@ const complaint = fc.record({
 
 const sum = (counts: SuppressibleCount[]) => counts.reduce<number>((all, count) => all + (count ?? 0), 0)
 
-test('apart from the yearly totals, no small number is shown or can be found by subtraction', (t) => {
+test('apart from the yearly totals, no small number is shown or can be found by subtraction', async (t) => {
   const complaints = fc.oneof(...[12, 70].map((maxLength) => fc.array(complaint, {maxLength, size: 'max'})))
   const holds = fc.property(complaints, fc.integer({min: 3, max: 7}), (read, least) => {
     const shown = maskSmallComplaintCounts(
@@ -66,5 +66,5 @@ test('apart from the yearly totals, no small number is shown or can be found by 
       [year, ...months].every((row) => (row.finished === null) === (row.pending === null))
     )
   })
-  t.notThrows(() => fc.assert(holds, {seed: 2570, numRuns: 500}))
+  await t.notThrowsAsync(fc.assert(holds, {seed: 2570, numRuns: 500}))
 })

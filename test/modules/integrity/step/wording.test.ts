@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {noPenalty, parsePenalties} from '#modules/committee'
 import {insertPenaltyInText, penaltyChoices, validatePenaltyChoice} from '#modules/committee/resolution/penalty.ts'
 import {parseCitedSections} from '#modules/integrity/penalty/offence.ts'
@@ -21,7 +21,7 @@ test('parsing a resolution’s text finds the penalties that it names, if any', 
   for (const [text, named] of Object.entries(cases)) t.deepEqual(parsePenalties(text), named, text)
 })
 
-test('any penalty that the secretary may choose is parsed back from the stored text', (t) => {
+test('any penalty that the secretary may choose is parsed back from the stored text', async (t) => {
   const labels = fc.array(fc.constantFrom(...penaltyChoices, 'ไม่', 'ให้', 'ปลด', 'ออก', 'โทษตามมติ: ', ' ', '\n'))
   const property = fc.property(labels, fc.constantFrom(...penaltyChoices), (pieces, chosen) => {
     const text = pieces.join('')
@@ -30,10 +30,10 @@ test('any penalty that the secretary may choose is parsed back from the stored t
       parsePenalties(insertPenaltyInText(text, chosen)).join() === chosen
     )
   })
-  t.notThrows(() => fc.assert(property, runs))
+  await t.notThrowsAsync(fc.assert(property, runs))
 })
 
-test('if a resolution’s text has several rates or durations after the words "salary deduction", the parser returns the highest of each', (t) => {
+test('if a resolution’s text has several rates or durations after the words "salary deduction", the parser returns the highest of each', async (t) => {
   t.deepEqual(parseMaxSalaryCutTerms('ขาดราชการ 1 เดือน ให้ตัดเงินเดือนสามเดือน'), {cutPercent: 0, cutMonths: 0})
   const rates = fc.array(fc.tuple(fc.integer({min: 1, max: 20}), fc.integer({min: 1, max: 12})), {minLength: 1})
   const property = fc.property(rates, fc.constantFrom('', ' '), fc.boolean(), (named, gap, isSign) => {
@@ -46,10 +46,10 @@ test('if a resolution’s text has several rates or durations after the words "s
       cutMonths === Math.max(...named.map(([, months]) => months))
     )
   })
-  t.notThrows(() => fc.assert(property, runs))
+  await t.notThrowsAsync(fc.assert(property, runs))
 })
 
-test('section citations are parsed with any spacing and separators', (t) => {
+test('section citations are parsed with any spacing and separators', async (t) => {
   t.deepEqual(parseCitedSections('ม.๘๒(๒) และ (๓) วรรค 2 พ.ศ. 2551'), ['82 (2)', '82 (3)'])
   const section = fc.tuple(fc.integer({min: 1, max: 139}), fc.integer({min: 1, max: 12}))
   const space = fc.constantFrom('', ' ')
@@ -58,5 +58,5 @@ test('section citations are parsed with any spacing and separators', (t) => {
     const text = cited.map(([number, clause]) => `${number}${gap}(${clause})`).join(between)
     return parseCitedSections(text).join() === cited.map(([number, clause]) => `${number} (${clause})`).join()
   })
-  t.notThrows(() => fc.assert(property, runs))
+  await t.notThrowsAsync(fc.assert(property, runs))
 })

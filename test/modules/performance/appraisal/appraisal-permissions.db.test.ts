@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {can, roles, visible} from '#core'
 import {newId} from '#lib'
 import type {AppraisalTable} from '#modules/performance/appraisal/tables.ts'
@@ -31,7 +31,7 @@ test('lists contain exactly the appraisals and results that each user may read, 
     upperOffice: office,
     state: fc.constantFrom(...states),
   })
-  const rows = fc.sample(generated, {numRuns: 240, seed: 11}).map(
+  const rows = (await fc.sample(generated, {numRuns: 240, seed: 11})).map(
     (made): AppraisalTable => ({
       id: newId(),
       roundId: newId(),

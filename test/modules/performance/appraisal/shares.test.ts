@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   calculateAppraisalPartScore,
   calculateAppraisalScores,
@@ -130,8 +130,8 @@ function countedByDay(
   return days
 }
 
-test('appraisal segments match a day-by-day count of the days worked in each unit under each appraiser', (t) => {
-  fc.assert(
+test('appraisal segments match a day-by-day count of the days worked in each unit under each appraiser', async (t) => {
+  await fc.assert(
     fc.property(
       fc.array(leg, {minLength: 1, maxLength: 5}),
       fc.record({
@@ -168,14 +168,14 @@ const byHand = (dividend: bigint, divisor: bigint) => {
   return Number(tenths / 10n + (tenths % 10n >= 5n ? 1n : 0n))
 }
 
-test('the score of an appraisal with several segments matches a manual calculation, for any weights and levels', (t) => {
+test('the score of an appraisal with several segments matches a manual calculation, for any weights and levels', async (t) => {
   const item = fc.record({weight: fc.integer({min: 1, max: 100}), score: fc.integer({min: 100, max: 500})})
   const share = fc.record({
     days: fc.integer({min: 1, max: 183}),
     results: fc.array(item, {minLength: 1, maxLength: 8}),
     behaviour: fc.array(item, {minLength: 1, maxLength: 8}),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(share, {minLength: 1, maxLength: 4}), fc.integer({min: 5000, max: 9000}), (shares, weight) => {
       const weigh = (items: {weight: number; score: number}[]) => {
         const weights = normaliseWeights(items.map((each) => each.weight))

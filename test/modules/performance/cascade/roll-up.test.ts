@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type CascadedResult, calculateRollUps, filterHighestLevelResults} from '#modules/performance/cascade/roll-up.ts'
 import type {IndicatorTable, RollUpMethod} from '#modules/performance/tables.ts'
 
@@ -22,7 +22,7 @@ const carrier = (value: number | null, more: Partial<CascadedResult> = {}): Casc
 const offered = (indicator: IndicatorTable, carriers: CascadedResult[]): Partial<Record<RollUpMethod, number | null>> =>
   Object.fromEntries(calculateRollUps(indicator, carriers).map(({rollUp, value}) => [rollUp, value]))
 
-test('rolled-up sums and means are accurate to half a hundredth in any order, and missing values never count as zero', (t) => {
+test('rolled-up sums and means are accurate to half a hundredth in any order, and missing values never count as zero', async (t) => {
   const row = fc.record({value: fc.integer({min: -1e13, max: 1e13}), weight: fc.integer({min: 1, max: 10_000})})
   const property = fc.property(fc.array(row, {minLength: 1, maxLength: 30}), (rows) => {
     const carriers = rows.map(({value, weight}) => carrier(value, {weight}))
@@ -40,10 +40,10 @@ test('rolled-up sums and means are accurate to half a hundredth in any order, an
     }
     t.deepEqual(offered(cases, [carrier(null), ...carriers.toReversed(), carrier(7, {measure: 'วัน'})]), offers)
   })
-  fc.assert(property, {seed: 2570, numRuns: 200})
+  await fc.assert(property, {seed: 2570, numRuns: 200})
 })
 
-test('a combined ratio is the sum of the agencies’ numerators over the sum of their denominators, however the work is divided', (t) => {
+test('a combined ratio is the sum of the agencies’ numerators over the sum of their denominators, however the work is divided', async (t) => {
   const parts = fc.record({numerator: fc.nat(1e9), denominator: fc.integer({min: 1e4, max: 1e9})})
   const property = fc.property(fc.array(parts, {minLength: 1, maxLength: 30}), (rows) => {
     const numerator = rows.reduce((sum, row) => sum + row.numerator, 0)
@@ -55,7 +55,7 @@ test('a combined ratio is the sum of the agencies’ numerators over the sum of 
     t.like(sum, {rollUp: 'sum', numerator, denominator})
     t.true(Math.abs((sum?.value ?? 0) - (numerator / denominator) * 1e6) <= 50.001)
   })
-  fc.assert(property, {seed: 2570, numRuns: 200})
+  await fc.assert(property, {seed: 2570, numRuns: 200})
 })
 
 test('agencies’ results cannot be summed if they are percentages without a numerator and denominator, missing, yes/no, or too large in total', (t) => {

@@ -1,6 +1,6 @@
 // Tests an indicator's targets and results. Values are in ten-thousandths.
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {calculateResultValue, validateResultFigures} from '#modules/performance/indicator/figures.ts'
 import {getTargetsForPeriod} from '#modules/performance/indicator/measurement.ts'
 import type {IndicatorTable} from '#modules/performance/tables.ts'
@@ -33,8 +33,8 @@ test('a fraction of exactly 1.005 % is rounded up, which floating point would no
   t.is(calculateResultValue(eighty, {numerator: 201, denominator: 20_000}), 10_100)
 })
 
-test('a percentage is within half a hundredth of the exact fraction, however large its parts are', (t) => {
-  fc.assert(
+test('a percentage is within half a hundredth of the exact fraction, however large its parts are', async (t) => {
+  await fc.assert(
     fc.property(fc.bigInt(0n, 10n ** 14n), fc.bigInt(1n, 10n ** 14n), (part, rest) => {
       const whole = part + rest
       const value = calculateResultValue(eighty, {numerator: Number(part), denominator: Number(whole)})!

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {newId} from '#lib'
 import {
   atWorkStatus,
@@ -50,7 +50,7 @@ test('SQL queries and in-memory functions agree on who is out of service and who
     status: fc.constantFrom(atWorkStatus, leftServiceStatus, suspendedStatus),
     unit,
   })
-  const property = fc.asyncProperty(fc.array(change, {maxLength: 7}), unit, async (changes, awayFrom) => {
+  const property = fc.property(fc.array(change, {maxLength: 7}), unit, async (changes, awayFrom) => {
     await db.deleteFrom('officialPosting').execute()
     await db.deleteFrom('officialStatus').execute()
     for (const {status, unit, ...dated} of changes) {

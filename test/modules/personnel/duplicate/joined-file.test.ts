@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {calculateMergedFile, type PersonnelFileToMerge} from '#modules/personnel/duplicate/duplicate.actions.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {addDays} from '#thai'
@@ -16,7 +16,7 @@ function fileOf(id: string, pays: Pay[], more: Partial<OfficialRow> = {}): Perso
   return {row: {id, ...person} as OfficialRow, rows: {posting: [], status: [], salary}}
 }
 
-test('a merged file has the latest salary of either file, and the surviving file wins when the dates are equal', (t) => {
+test('a merged file has the latest salary of either file, and the surviving file wins when the dates are equal', async (t) => {
   const days = fc.uniqueArray(fc.integer({min: 0, max: 12}))
   const paysOf = (offsets: number[], base: number): Pay[] => [
     [null, base],
@@ -34,7 +34,7 @@ test('a merged file has the latest salary of either file, and the surviving file
     t.is(joined.rows.salary.length, new Set([...mine, ...theirs]).size + 1)
     t.is(joined.rows.salary.length + joined.superseded.salary.length, mine.length + theirs.length + 2)
   })
-  fc.assert(property, {seed: 48, numRuns: 100})
+  await fc.assert(property, {seed: 48, numRuns: 100})
 })
 
 test('for salaries with the same date, an order wins over a manual entry, and a known salary wins over an empty one', (t) => {

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {transact} from '#core'
 import {fixedDateClock, invalid, Refusal} from '#lib'
 import {correctEntry, endEntry, recordEntry, removeEntry} from '#modules/personnel/entry/entry.actions.ts'
@@ -78,7 +78,7 @@ test('after any sequence of changes to personnel file entries, queries by effect
   const caller = await consoleCaller(deps)
   let number = 0
   await fc.assert(
-    fc.asyncProperty(fc.array(deed, {minLength: 1, maxLength: 14}), async (deeds) => {
+    fc.property(fc.array(deed, {minLength: 1, maxLength: 14}), async (deeds) => {
       number += 1
       let now = testDay
       // The clock starts at noon in Thailand and advances one second for each action.

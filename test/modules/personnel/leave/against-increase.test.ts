@@ -1,6 +1,6 @@
 // Tests which leave in a half-year counts against the salary increase.
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {calculateHalfYearLeave, countHalfYearLeave} from '#modules/personnel/leave/half-year.store.ts'
 import type {LeaveTable, LeaveTotalTable} from '#modules/personnel/leave/tables.ts'
 import {addDays} from '#thai'
@@ -38,7 +38,7 @@ test('leave for ordination as a monk counts against a pay rise only from its fir
   t.is(counted(buildTestLeaveRow('ordination', '2027-03-01', '2027-03-20', {unpaidFrom: '2027-03-11'})).days, 10)
 })
 
-test('maternity leave counts against a pay rise only beyond 90 days per birth, however it is split between two requests', (t) => {
+test('maternity leave counts against a pay rise only beyond 90 days per birth, however it is split between two requests', async (t) => {
   const days = (first: number, last: number) =>
     buildTestLeaveRow('maternity', addDays('2026-08-31', first), addDays('2026-08-31', last))
   const earlierBirth = buildTestLeaveRow('maternity', '2025-03-01', '2025-05-29')
@@ -46,7 +46,7 @@ test('maternity leave counts against a pay rise only beyond 90 days per birth, h
     [90, 91].map((last) => counted(days(1, last)).days),
     [0, 1],
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({min: 1, max: 119}), (split) => {
       t.like(counted(earlierBirth, days(1, split), days(split + 1, 120)), {days: 30, times: 1})
     }),

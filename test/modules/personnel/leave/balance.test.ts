@@ -1,6 +1,6 @@
 // Balances of leave in the fiscal year 2570, which runs from 1 October 2026 to 30 September 2027.
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   calculateLeaveBalance,
   calculateVacationEntitlement,
@@ -78,8 +78,8 @@ test('vacation recorded both on a leave form and in a half-year total is deducte
   t.deepEqual([2, 6, 9].map(used), [3, 3, 4.5])
 })
 
-test('vacation balances over a whole career match a year-by-year reference calculation', (t) => {
-  fc.assert(
+test('vacation balances over a whole career match a year-by-year reference calculation', async (t) => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(26), {minLength: 12, maxLength: 15}), (halvesByYear) => {
       const totals = halvesByYear.flatMap((vacationHalves, at) => [
         buildLeaveTotalRow(`${2010 + at}-10-01`, {vacationHalves}),

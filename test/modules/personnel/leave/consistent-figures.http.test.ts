@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {newId} from '#lib'
 import {loadHalfYearLeave} from '#modules/personnel'
 import {
@@ -271,7 +271,7 @@ test('balances and carry-over do not depend on the order of recording, or on whe
     order: fc.shuffledSubarray([0, 1, 2, 3, 4], {minLength: 5}),
     files: fc.array(fc.subarray([0, 1], {minLength: 1}), {minLength: 4, maxLength: 4}),
   })
-  const property = fc.asyncProperty(cases, async ({vacation, sick, sent, left, order, files}) => {
+  const property = fc.property(cases, async ({vacation, sick, sent, left, order, files}) => {
     const id = await insertTestOfficial(deps, treasury)
     let other = await insertTestOfficial(deps, treasury)
     const form =

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {countLeaveCalendarDays, countLeaveDays, leaveSpansOverlap} from '#modules/personnel/leave/days.ts'
 import {leaveKinds} from '#modules/personnel/leave/leave.ts'
 import {buildHolidayCalendar} from '#thai'
@@ -40,9 +40,9 @@ function walked({start, length, late, early}: Drawn, counts: (offset: number) =>
   return days
 }
 
-test('`daysCounted` and `daysInARow` match a day-by-day count, and the parts of a leave split at any date add up', (t) => {
+test('`daysCounted` and `daysInARow` match a day-by-day count, and the parts of a leave split at any date add up', async (t) => {
   const drawn = [spans, fc.constantFrom(...leaveKinds), fc.array(fc.nat(730), {size: 'large'}), fc.nat(730)] as const
-  fc.assert(
+  await fc.assert(
     fc.property(...drawn, (span, kind, holidays, cut) => {
       const days = holidays.map((offset) => ({day: dayAt(offset), name: 'วันหยุด'}))
       const calendar = buildHolidayCalendar(days, [2026, 2027, 2028])
@@ -63,13 +63,13 @@ test('`daysCounted` and `daysInARow` match a day-by-day count, and the parts of 
   t.pass()
 })
 
-test('two periods of leave overlap if they share a morning or an afternoon', (t) => {
+test('two periods of leave overlap if they share a morning or an afternoon', async (t) => {
   const near = spans.map((span) => ({...span, start: span.start % 5, length: (span.length % 2) + Number(span.late)}))
   function halves({start, length, late, early}: Drawn) {
     const all = Array.from({length: length + 1}, (_, at) => [`${start + at} am`, `${start + at} pm`]).flat()
     return new Set(all.slice(late ? 1 : 0, early ? -1 : undefined))
   }
-  fc.assert(
+  await fc.assert(
     fc.property(near, near, (a, b) => leaveSpansOverlap(stored(a), stored(b)) === !halves(a).isDisjointFrom(halves(b))),
     {numRuns: 300},
   )

@@ -24,7 +24,7 @@ test('the compliance check gets the same data for finished leave whether it scan
   const expected = pluckIds(await leaveRuleSubject.facts(deps, {ids}))
   t.true(expected.length > 50 && expected.length < ids.length)
   const found: string[] = []
-  for (let size = 20; size === 20; ) {
+  for (let size = 20; size === 20;) {
     const batch = await leaveRuleSubject.facts(deps, {after: found.at(-1) ?? null, limit: 20})
     found.push(...pluckIds(batch))
     size = batch.length

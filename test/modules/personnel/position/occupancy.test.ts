@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {findVacancyStartDate, isPositionHeldOn, listPositionHoldings} from '#modules/personnel/position/occupancy.ts'
 import {addDays, type Day} from '#thai'
 
@@ -23,8 +23,8 @@ function replayed<T>(rows: readonly {validFrom: Day | null; what: T}[], on: Day)
   return latest?.what
 }
 
-test('a position’s holder on any date, calculated from dated rows, matches a naive scan of the rows', (t) => {
-  fc.assert(
+test('a position’s holder on any date, calculated from dated rows, matches a naive scan of the rows', async (t) => {
+  await fc.assert(
     fc.property(
       said(fc.constantFrom('a', 'b', null)),
       said(fc.constantFrom('ปฏิบัติราชการ', 'พ้นจากราชการ')),

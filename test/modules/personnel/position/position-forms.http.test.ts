@@ -85,7 +85,7 @@ once('the example workbook gives the same positions in every layout and combinat
   t.like(expected, [{unit: treasury}, {unit: treasury}])
   for (const layout of tableLayouts) t.deepEqual(await posts(workbookWithLayouts(clean, layout)), expected, layout)
   for (const table of [clean, await control()])
-    assertSameAcrossLayouts(t, table, buildPositionImportFormat(units, '2027-01-15'))
+    await assertSameAcrossLayouts(t, table, buildPositionImportFormat(units, '2027-01-15'))
 })
 
 once('a preview’s pagination continues across the workbook’s sheets', async (t) => {

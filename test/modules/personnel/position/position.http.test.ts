@@ -72,7 +72,7 @@ test('paging through the position list returns every position in order', async (
   const {head, add} = await office(t)
   for (let at = 1; at <= 53; at++) await add({number: String(at)})
   const seen: string[] = []
-  for (let href: string | null = '/personnel/positions'; href; ) {
+  for (let href: string | null = '/personnel/positions'; href;) {
     const {items, next} = (await head.getJson(href)).json() as Listed
     seen.push(...items.map(({number}) => number))
     href = next

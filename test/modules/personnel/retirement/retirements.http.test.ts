@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Role} from '#core'
 import {calculateRetirementDate, retirementAge} from '#modules/personnel/retirement/retirement.ts'
 import {
@@ -128,8 +128,8 @@ test('filters apply equally to the list, chart, printout and export, and only re
   t.regex((await head.get(`${path}/filters?kind=${encodeURIComponent('ข้าราชการ')}`)).text, /ตั้งแต่ปีงบประมาณ/)
 })
 
-test('officials born by 1 October retire on 1 October of the year in which they turn 60, and those born later retire a year later', (t) => {
-  fc.assert(
+test('officials born by 1 October retire on 1 October of the year in which they turn 60, and those born later retire a year later', async (t) => {
+  await fc.assert(
     fc.property(fc.integer({min: 0, max: 20_000}), (days) => {
       const birthDate = addDays('1950-01-01', days)
       const [year = 0, month = 0, day = 0] = birthDate.split('-').map(Number)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {transact} from '#core'
 import {newId} from '#lib'
 import {type OfficialFormBody, readOfficialForm} from '#modules/personnel/official/change/form.ts'
@@ -65,7 +65,7 @@ test('the age column matches a calendar calculation on any as-of date', async (t
   const {hr, add} = await setUpStaffListOffice(t)
   const born = ['1980-02-29', '1975-10-01', '1985-12-31']
   for (const [at, birthDate] of born.entries()) await add(`${'กขค'[at]}มล`, {birthDate})
-  const ages = fc.asyncProperty(fc.integer({min: -2000, max: 2000}), async (days) => {
+  const ages = fc.property(fc.integer({min: -2000, max: 2000}), async (days) => {
     const day = addDays('2027-01-15', days)
     const expected = born.map(
       (on) => Number(day.slice(0, 4)) - Number(on.slice(0, 4)) - Number(day.slice(5) < on.slice(5)),
@@ -211,7 +211,7 @@ test('a staff list that is loaded in several batches has the correct total, and 
   })
   t.deepEqual((await counts(hr)).sex, {ชาย: 990, หญิง: 110})
   const ids: string[] = []
-  for (let path = `${staff}?sex=หญิง`; path; ) {
+  for (let path = `${staff}?sex=หญิง`; path;) {
     const {items, next} = await openList(hr, path)
     ids.push(...items.map(({id}: {id: string}) => id))
     path = next

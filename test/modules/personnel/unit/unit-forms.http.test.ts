@@ -58,7 +58,7 @@ once('the example table gives the same units in every layout and combination of 
     await upload(path, workbookWithLayouts({...clean, rows}, layout))
     t.is((await allUnits(deps.db)).filter(({name}) => name.endsWith(` ${layout}`)).length, 51, layout)
   }
-  assertSameAcrossLayouts(t, clean, unitImportFormat)
+  await assertSameAcrossLayouts(t, clean, unitImportFormat)
 })
 
 test('no unit is added until questions about an unknown heading and unit type are answered, and the answers are remembered', async (t) => {

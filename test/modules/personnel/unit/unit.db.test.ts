@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type Caller, can, type Deps, loadRecordEvents, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {closeUnit, createUnit, mergeUnit, moveUnit, renameUnit} from '#modules/personnel/unit/unit.actions.ts'
@@ -248,7 +248,7 @@ test('after any sequence of moves, every unit still descends from the province, 
   const caller = await consoleCaller(deps)
   const some = units.slice(0, 8)
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...some),
       fc.constantFrom(...some),
       fc.constantFrom(...some),

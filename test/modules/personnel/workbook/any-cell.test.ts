@@ -44,11 +44,11 @@ const styles: Record<string, Cell[]> = {
   สถานะ: ['ปฏิบัติราชการ', null, 'ปฏิบัติ ราชการ'],
 }
 
-test('every combination of equivalent cell formats is read as the same official', (t) => {
+test('every combination of equivalent cell formats is read as the same official', async (t) => {
   const written = fc.record(
     Object.fromEntries(Object.entries(styles).map(([heading, cells]) => [heading, fc.constantFrom(...cells)])),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(written, (cells) => {
       const {rows, problems} = readTestRows(cells)
       t.deepEqual(problems, [])
@@ -86,9 +86,9 @@ const anyCell: fc.Arbitrary<Cell> = fc.oneof(
   fc.record({bad: fc.constantFrom('error' as const, 'formula' as const, 'date' as const), text: anyText}),
 )
 
-test('for arbitrary cell contents, each row is either read as an official or rejected with a reason', (t) => {
+test('for arbitrary cell contents, each row is either read as an official or rejected with a reason', async (t) => {
   const row = fc.dictionary(fc.constantFrom(...Object.keys(validWorkbookRow)), anyCell, {minKeys: 1})
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(row, {minLength: 1, maxLength: 4}), (changes) => {
       const {read, rows, refused, problems, table} = readTestRows(...changes)
       t.is(read, rows.length + refused.length)
@@ -110,7 +110,7 @@ test('for arbitrary cell contents, each row is either read as an official or rej
 test('for arbitrary text in cells, the workbook of rejected rows reproduces that text exactly', async (t) => {
   const row = fc.dictionary(fc.constantFrom('ชื่อ', 'นามสกุล', 'ตำแหน่ง', 'วุฒิการศึกษา'), anyText, {minKeys: 1})
   await fc.assert(
-    fc.asyncProperty(row, async (changes) => {
+    fc.property(row, async (changes) => {
       const {rows} = await buildRejectedRowsSheet(buildTestSheet({...changes, เงินเดือน: 'ตามวุฒิ'}))
       for (const [heading, sent] of Object.entries(changes))
         t.is(rows[1]!.cells[rows[0]!.cells.indexOf(heading)] ?? '', sent.toWellFormed())

@@ -401,7 +401,7 @@ test('any combination of layouts and cell formats gives the same officials as th
     fc.subarray(Object.keys(writings)),
     fc.constantFrom(...Object.keys(days)),
   ] as const
-  fc.assert(
+  await fc.assert(
     fc.property(...mixture, (layout, written, day) => {
       const dated = clean.rows.map((cells) => cells.map((cell) => (isDateCell(cell) ? days[day]!(cell.date) : cell)))
       const sheets = applyTableLayouts(

@@ -120,7 +120,7 @@ async function findSplitPurchases(
  */
 function* findWindowsOverLimit({day, amount}: NumericLedger, lines: Int32Array, {limit, days}: AnalysisParameters) {
   const dayAt = (place: number) => day[lines[place]!] || 0
-  for (let start = 0, end = 0, sum = 0; start < lines.length; ) {
+  for (let start = 0, end = 0, sum = 0; start < lines.length;) {
     while (end < lines.length && dayAt(end) <= dayAt(start) + days) sum += amount[lines[end++]!]!
     if (sum > limit) {
       yield {lines: lines.subarray(start, end), note: {over: sum - limit}}

@@ -1,18 +1,10 @@
 // Sample sizes and one-sided upper bounds (docs/reference/sampling.md). Confidence and planned rates are in per cent.
 import {createRequire} from 'node:module'
+import type jStat from 'jstat'
 import {once, sumCounts} from '#lib'
 
-/** The jStat functions that this file uses. The library has no type definitions of its own. */
-type Distributions = {
-  beta: {inv(p: number, alpha: number, beta: number): number}
-  binomial: {cdf(k: number, n: number, rate: number): number}
-  gamma: {cdf(x: number, shape: number, scale: number): number; inv(p: number, shape: number, scale: number): number}
-  hypgeom: {cdf(k: number, population: number, bad: number, n: number): number}
-  studentt: {inv(p: number, degrees: number): number}
-}
-
 const require = createRequire(import.meta.url)
-const jstat = once((): Distributions => require('jstat'))
+const jstat = once((): typeof jStat => require('jstat'))
 
 export const samplingMeasures = ['attribute', 'monetary'] as const
 export type SamplingMeasure = (typeof samplingMeasures)[number]

@@ -76,7 +76,7 @@ export async function buildEngagementListSource(
     async readAll() {
       const rows: Row[] = filter.isAllYears ? [] : [...(await listCarriedOverEngagements(db, ability, filter))]
       const limit = engagementsPageSize + 1
-      for (let before: string | null = null; ; ) {
+      for (let before: string | null = null; ;) {
         const batch: Row[] = await listEngagements(db, ability, unitIds, filter, {before, limit, planning: null})
         rows.push(...batch)
         if (batch.length < limit) return rows

@@ -111,7 +111,7 @@ export async function listAllWorkingPapers(
 ): Promise<ListedWorkingPaper[]> {
   const all: ListedWorkingPaper[] = []
   if (!canAccessAllMatchingRows(ability, 'read', 'WorkingPaper', of)) return all
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const {where, values} = buildConditions({...of, after})
     const some = await runConcatenatedQuery(db, buildListQuery(db, where, batchSize), values)
     all.push(...some)

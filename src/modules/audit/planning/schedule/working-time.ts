@@ -48,7 +48,7 @@ function workingMonth(day: Day, calendar: Calendar) {
 export function listSpanWorkingDays({fromDay, toDay}: DateSpan, calendar: Calendar): Day[] {
   const cache = workingMonths.getOrInsertComputed(calendar, () => new Map())
   const days: Day[] = []
-  for (let first = fromDay; first <= toDay; ) {
+  for (let first = fromDay; first <= toDay;) {
     const month = cache.getOrInsertComputed(first.slice(0, 7), () => workingMonth(first, calendar))
     for (const day of month.days) if (fromDay <= day && day <= toDay) days.push(day)
     first = month.next

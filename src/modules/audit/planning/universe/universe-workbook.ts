@@ -24,7 +24,7 @@ export function buildAuditUniverseSheet(
   t: Translate,
 ): Omit<SpreadsheetExport, 'eventOf'> {
   async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {
-    for (let from: UniverseCursor | null = null; ; ) {
+    for (let from: UniverseCursor | null = null; ;) {
       const some: ExportedAuditable[] = await fetch(from, batchSize)
       for (const row of some) yield buildRowCells(row, known, t)
       from = some.at(-1) ?? null

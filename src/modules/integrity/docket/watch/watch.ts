@@ -35,7 +35,7 @@ async function* findDocketsNeedingRefresh(
   watchers: DocketOfficeHolder[],
   whose: PeopleFilter,
 ): AsyncGenerator<string> {
-  for (let rows = await loadDocketBatch(db, '', whose); rows.length > 0; ) {
+  for (let rows = await loadDocketBatch(db, '', whose); rows.length > 0;) {
     const dossiers = await loadDossiers(db, rows)
     const everybody = [...watchers, ...dossiers.flatMap(({accused, duties}) => [...accused, ...duties])]
     const files = Map.groupBy(

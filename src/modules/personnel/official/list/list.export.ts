@@ -160,7 +160,7 @@ async function* pastRows(
     directory,
     moment.asOf,
   )
-  for (let from: OfficialListCursor | null = null; ; ) {
+  for (let from: OfficialListCursor | null = null; ;) {
     const {officials, last} = await loadPastOfficialExportBatch(deps.db, ability, chosen, moment, from)
     if (!last) return
     from = last
@@ -194,7 +194,7 @@ function unitOf(ability: Ability, unit: string, directory: UnitDirectory): strin
 /** Loads all officials who had entered service by the date, with their posting, pay and status on that date. */
 async function* officialsOn({db, clock}: Deps, {ability}: Caller, chosen: OfficialExportSelection, day: Day) {
   const isToday = day === clock.today()
-  for (let from: OfficialListCursor | null = null; ; ) {
+  for (let from: OfficialListCursor | null = null; ;) {
     const {rows, last} = await loadOfficialExportBatch(db, ability, chosen, from)
     if (!last) return
     from = last

@@ -26,7 +26,7 @@ export function requireOrderReader(ctx: Ctx) {
 
 /** Reads the orders that the reader may read and that pass a filter in batches, in the order of the filter. */
 export async function* readOrderBatches(db: Reader, ability: Ability, filter: OrderFilter) {
-  for (let last: OrderTable | undefined; ; ) {
+  for (let last: OrderTable | undefined; ;) {
     const from = last ? {id: last.id, key: last.effectiveOn} : null
     const batch: OrderTable[] = await listOrders(db, ability, filter, {from, limit: orderBatchSize})
     yield batch

@@ -1,6 +1,6 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {transact} from '#core'
 import {saveLedgerResult} from '#modules/audit/analytics/analysis/analysis.actions.ts'
 import type {AnalysisQuery} from '#modules/audit/analytics/analysis/analysis.ts'
@@ -210,14 +210,11 @@ test('exporting a truncated ledger test result from an older release either repr
 })
 
 test('the row numbers of flagged items are unchanged after being encoded for storage and decoded again', async (t) => {
-  const holds = fc.asyncProperty(
-    fc.array(fc.array(fc.integer({min: 1, max: 500_000}), {minLength: 1})),
-    async (hits) => {
-      const packer = createHitPacker()
-      for (const lines of hits) packer.add(lines)
-      t.deepEqual([...unpackHitLines(await packer.packed())], hits)
-    },
-  )
+  const holds = fc.property(fc.array(fc.array(fc.integer({min: 1, max: 500_000}), {minLength: 1})), async (hits) => {
+    const packer = createHitPacker()
+    for (const lines of hits) packer.add(lines)
+    t.deepEqual([...unpackHitLines(await packer.packed())], hits)
+  })
   await fc.assert(holds, {numRuns: 30, seed: 46})
 })
 

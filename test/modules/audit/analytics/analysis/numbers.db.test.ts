@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {AnalysisParameters, LedgerTestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
 import {createDocumentNumberParser, tokeniseDocumentNumber} from '#modules/audit/analytics/analysis/document-number.ts'
@@ -30,7 +30,7 @@ test('gap detection reports missing document numbers, and ignores line-item suff
     (document, line) => `2569-0${document}-${line}`,
   )
   const documents = fc.array(fc.subarray([0, 1, 2, 3, 7], {minLength: 1}), {minLength: 8, maxLength: 30})
-  const holds = fc.asyncProperty(writing, documents, fc.nat(3), async (write, all, skipped) => {
+  const holds = fc.property(writing, documents, fc.nat(3), async (write, all, skipped) => {
     const numbers = all.flatMap((lines, at) => lines.map((line) => write(at + 1 + (at > 3 ? skipped : 0), line)))
     t.deepEqual(await missingIn(numbers), skipped ? [skipped] : [])
   })

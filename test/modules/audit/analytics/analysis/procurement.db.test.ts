@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {LedgerTestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
 import {insertTestLedger, type TestLedgerRow} from '../../../../support/modules/audit/ledgers.ts'
@@ -117,7 +117,7 @@ test('a ledger with two agencies flags the same rows as testing each agency sepa
     description: fc.constantFrom('โต๊ะ', 'ตู้'),
     amount: fc.constantFrom(300, 301),
   })
-  const holds = fc.asyncProperty(fc.array(row, {minLength: 14, maxLength: 20}), async (rows) => {
+  const holds = fc.property(fc.array(row, {minLength: 14, maxLength: 20}), async (rows) => {
     for (const kind of [
       'doubles',
       'nearDoubles',

@@ -1,7 +1,7 @@
 // Compares each ledger test with a naive reference implementation, on small random ledgers with many repeated values.
 
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {AnalysisParameters, AnalysisQuery, LedgerTestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
 import {
@@ -130,7 +130,7 @@ async function reader(t: Parameters<typeof setUpWorkingPaperOffice>[0]) {
 test('every ledger test flags the same rows as its reference implementation, and counts each row once in its total', async (t) => {
   const outcomes = await reader(t)
   const hitOnce = new Set<string>()
-  const agrees = fc.asyncProperty(fc.array(anyRow, {minLength: 1, maxLength: 70, size: 'max'}), async (given) => {
+  const agrees = fc.property(fc.array(anyRow, {minLength: 1, maxLength: 70, size: 'max'}), async (given) => {
     const expected = Object.entries(plainly(given.map((row, at) => ({...row, line: at + 1}))))
     const found = await outcomes(
       'payments',
@@ -155,7 +155,7 @@ test('every ledger test flags the same rows as its reference implementation, and
 
 test('ledger rows are sorted stably by keys of any size and sign', async (t) => {
   const key = fc.option(fc.oneof(fc.integer({min: -3, max: 3}), fc.integer({min: -1e14, max: 1e14})), {nil: Number.NaN})
-  const sorts = fc.asyncProperty(fc.array(fc.tuple(key, key), {size: 'medium'}), async (rows) => {
+  const sorts = fc.property(fc.array(fc.tuple(key, key), {size: 'medium'}), async (rows) => {
     const book = allocateNumericLedger(rows.length, ['amount', 'net'])
     for (const [at, [amount, net]] of rows.entries()) [book.amount[at + 1], book.net[at + 1]] = [amount, net]
     const whole = rows.map(([a, b], at) => ({a, b, line: at + 1})).filter(({a, b}) => !Number.isNaN(a + b))

@@ -1,7 +1,7 @@
 // Checks ledger sampling against an independent implementation of docs/reference/sampling.md.
 import {createHash} from 'node:crypto'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {drawSample} from '#modules/audit'
 import type {AnalysisParameters, SampleKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
@@ -20,7 +20,7 @@ const amounts = fc.array(fc.oneof(fc.integer({min: -5000, max: 5000}), fc.intege
 })
 const drawing = {size: fc.integer({min: 3, max: 12}), seed: fc.string()}
 
-test('a monetary unit sample selects rows at evenly spaced amounts, however large the total', (t) => {
+test('a monetary unit sample selects rows at evenly spaced amounts, however large the total', async (t) => {
   const agrees = fc.property(amounts, fc.record(drawing), (given, {size, seed}) => {
     const all = [...given, 2 ** 33]
     const ends = all.map((_, at) => all.slice(0, at + 1).reduce((sum, amount) => sum + BigInt(Math.abs(amount)), 0n))
@@ -34,10 +34,10 @@ test('a monetary unit sample selects rows at evenly spaced amounts, however larg
       lines,
     )
   })
-  fc.assert(agrees, {numRuns: 60, seed: 28})
+  await fc.assert(agrees, {numRuns: 60, seed: 28})
 })
 
-test('a stratified sample has the requested size, covers every stratum, and is a simple random sample within each', (t) => {
+test('a stratified sample has the requested size, covers every stratum, and is a simple random sample within each', async (t) => {
   const bounds = [1000, 5000]
   const agrees = fc.property(amounts, fc.record(drawing), (all, {size, seed}) => {
     const {hits, parts} = drawn(all, 'strata', {size, seed, bounds})
@@ -54,7 +54,7 @@ test('a stratified sample has the requested size, covers every stratum, and is a
       expected.sort((a, b) => a.line - b.line),
     )
   })
-  fc.assert(agrees, {numRuns: 60, seed: 28})
+  await fc.assert(agrees, {numRuns: 60, seed: 28})
 })
 
 test('a stratified sample is allocated in proportion to each stratum’s total amount', (t) => {
@@ -86,7 +86,7 @@ test('a stratified sample of positive amounts has at least two rows per stratum 
   t.true(hits.every(({line}) => line > 100))
 })
 
-test('a monetary unit sample of only positive or only negative amounts has the requested size, and includes every row at or above the sampling interval', (t) => {
+test('a monetary unit sample of only positive or only negative amounts has the requested size, and includes every row at or above the sampling interval', async (t) => {
   const sides = fc.constantFrom('positive' as const, 'negative' as const)
   const holds = fc.property(amounts, fc.record(drawing), sides, (all, {size, seed}, side) => {
     const own = all.map((amount) => Math.max(side === 'positive' ? amount : -amount, 0))
@@ -96,5 +96,5 @@ test('a monetary unit sample of only positive or only negative amounts has the r
     t.is(new Set(lines).size, size)
     t.true(own.every((amount, at) => (lines.includes(at + 1) ? amount > 0 : amount < interval)))
   })
-  fc.assert(holds, {numRuns: 100, seed: 28})
+  await fc.assert(holds, {numRuns: 100, seed: 28})
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type Cell, type MergedRange, unpackRows} from '#lib/sheets'
 import {type ImportAnswers, listUnansweredImportQuestions} from '#lib/tables'
 import {parseContractAwardCell, parseContractCell} from '#modules/audit/analytics/ledger/joint-cells.ts'
@@ -178,7 +178,7 @@ test('a cell with several winning bidders is split into one row per bidder, and 
 
 const digits = fc.constantFrom(thaiDigits, (text: string) => text)
 
-test('a winning bidder and a price in one cell are split, whatever separates them', (t) => {
+test('a winning bidder and a price in one cell are split, whatever separates them', async (t) => {
   const names = fc.constantFrom(
     'ร้านริมโขง',
     'บริษัท มุก (2018) จำกัด',
@@ -201,12 +201,12 @@ test('a winning bidder and a price in one cell are split, whatever separates the
       t.deepEqual(parseContractAwardCell(party + joint + write(formatBaht(amount)) + unit, amount), [{party, amount}])
     },
   )
-  fc.assert(parts, {seed: 2569, numRuns: 400})
+  await fc.assert(parts, {seed: 2569, numRuns: 400})
   t.deepEqual(parseContractAwardCell('ร้าน ก 1, 480.00 บาท', null), [{party: 'ร้าน ก', amount: 1480_00}])
   t.deepEqual(parseContractAwardCell('ร้าน ก 1,480\nร้าน ข 300', null), [{party: 'ร้าน ก', amount: null}])
 })
 
-test('a contract number and a date in one cell are split, whatever separates them', (t) => {
+test('a contract number and a date in one cell are split, whatever separates them', async (t) => {
   const numbers = fc.constantFrom('1/2569', '12/69', 'ใบสั่งจ้าง 3/2569', 'CNTR-00012/69', 'มห 0017.3/45', '681114000123')
   const joints = fc.constantFrom(' ', '\n', ' ลงวันที่ ', ' ลว.', 'ลว ', '\nวันที่ ', ', ', ' / ')
   const forms = fc.constantFrom('short', 'long', 'numeric')
@@ -223,7 +223,7 @@ test('a contract number and a date in one cell are split, whatever separates the
       t.deepEqual(parseContractCell(write(number + joint + text)), [{number, day}])
     },
   )
-  fc.assert(parts, {seed: 2569, numRuns: 400})
+  await fc.assert(parts, {seed: 2569, numRuns: 400})
   t.deepEqual(parseContractCell('วันที่ 3/11/25 เลขที่ 7/2569'), [{number: '7/2569', day: '2025-11-03'}])
   t.deepEqual(parseContractCell('1/11/68 ลว. 3/11/68'), [{number: '1/11/68', day: '2025-11-03'}])
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type Cell, type MergedRange, unpackRows} from '#lib/sheets'
 import {listUnansweredImportQuestions} from '#lib/tables'
 import {getNormalBalanceSide} from '#modules/audit/analytics/analysis/balances.ts'
@@ -32,8 +32,8 @@ function readMerged(kind: LedgerKind, merges: MergedRange[], lines: Cell[][]) {
   return {rows, remarks, carried, asked: listUnansweredImportQuestions(all.reading), ...tallied.figures()}
 }
 
-test('an amount is parsed identically in all accounting notations', (t) => {
-  fc.assert(
+test('an amount is parsed identically in all accounting notations', async (t) => {
+  await fc.assert(
     fc.property(fc.integer({min: 1, max: 99_999_999_999_999}), (satang) => {
       const text = formatBaht(satang)
       for (const written of [satang / 100, text, thaiDigits(text), `${text} บาท`, `${text} Dr`])

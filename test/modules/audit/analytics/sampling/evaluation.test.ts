@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {evaluateSample, findSampleEvaluationBlocker} from '#modules/audit/analytics/sampling/evaluation.ts'
 import {readDecimal} from '#modules/audit/analytics/sampling/plan.fields.ts'
 import {
@@ -33,7 +33,7 @@ function examined(
 const times = (count: number, row: Row = {}): Row[] => Array(count).fill(row)
 const million = [{count: 1000, amount: 1_000_000}]
 
-test('a sample of the planned size with the expected deviations is accepted', (t) => {
+test('a sample of the planned size with the expected deviations is accepted', async (t) => {
   const between = (min: number, max: number) => fc.integer({min, max})
   const holds = fc.property(
     between(80, 99),
@@ -53,11 +53,11 @@ test('a sample of the planned size with the expected deviations is accepted', (t
       )
     },
   )
-  fc.assert(holds, {numRuns: 40, seed: 46})
+  await fc.assert(holds, {numRuns: 40, seed: 46})
 })
 
-test('a decimal number is parsed exactly, and any other text gives NaN', (t) => {
-  fc.assert(
+test('a decimal number is parsed exactly, and any other text gives NaN', async (t) => {
+  await fc.assert(
     fc.property(fc.integer(), (value) => readDecimal(String(value / 1000)) === value / 1000),
     {seed: 46},
   )
@@ -117,11 +117,11 @@ test('an error-free random sample sized for a small population is also accepted 
   t.is(evaluateSample(examined('random', [{count: 200, amount: 200_000}], times(n)))?.verdict, 'accept')
 })
 
-test('the upper error limit is at least the projected error, which is at least the error found', (t) => {
+test('the upper error limit is at least the projected error, which is at least the error found', async (t) => {
   const errors = fc.array(fc.record({error: fc.integer({min: -1000, max: 1000})}), {minLength: 2, maxLength: 40})
   const holds = fc.property(fc.constantFrom('random', 'monetary'), errors, (kind, rows) => {
     const {found, projected, upper} = evaluateSample(examined(kind, million, rows))!
     t.true(Number.isInteger(upper) && found <= projected && projected <= upper!)
   })
-  fc.assert(holds, {numRuns: 60, seed: 46})
+  await fc.assert(holds, {numRuns: 60, seed: 46})
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {calculateRemainingWorkPeriod, distributeDueDatesEvenly} from '#modules/audit/fieldwork/programme/due-days.ts'
 import {addDays, buildHolidayCalendar, isWorkingDay} from '#thai'
 
@@ -10,14 +10,14 @@ const span = fc
   .tuple(day, fc.integer({min: 0, max: 30}))
   .map(([fromDay, length]) => ({fromDay, toDay: addDays(fromDay, length)}))
 
-test('copied procedures get due dates on the remaining working days of the audit period, in their original order', (t) => {
+test('copied procedures get due dates on the remaining working days of the audit period, in their original order', async (t) => {
   const timing = fc.record({
     slots: fc.array(span, {maxLength: 3}),
     months: fc.array(span, {maxLength: 2}),
     personDays: fc.integer({min: 0, max: 60}),
     auditors: fc.integer({min: 0, max: 3}),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(timing, day, fc.array(fc.option(day), {minLength: 1, maxLength: 12}), (known, today, before) => {
       const period = calculateRemainingWorkPeriod(known, today, calendar)
       const days = distributeDueDatesEvenly(before, period).map((due) => due ?? '')

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {addDays} from '#thai'
 import {listViolatedInvariants, type ProcedureAuthors} from '../../../../support/modules/audit/sequence/invariants.ts'
 import {
@@ -61,7 +61,7 @@ test('no sequence of user actions leads to a self-review, a closed audit with an
   const reached: string[] = []
   const steps = fc.array(step, {minLength: 90, maxLength: 140, size: 'max'})
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom('treasury', 'land'), absences, steps, async (agency, absent, sequence) => {
+    fc.property(fc.constantFrom('treasury', 'land'), absences, steps, async (agency, absent, sequence) => {
       await setAbsentUsers(office, absent)
       const id = await openEngagementAtAgency(office, office[agency])
       const hands: ProcedureAuthors = new Map()

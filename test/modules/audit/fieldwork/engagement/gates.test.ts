@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {readText} from '#lib'
 import {assuranceEngagementStates} from '#modules/audit/fieldwork/engagement/engagement.ts'
 import {isFindingOpenOrDraft, listEngagementBlockers} from '#modules/audit/fieldwork/engagement/gates.ts'
@@ -56,9 +56,9 @@ const file = fc
 const free = (to: EngagementState, of: EngagementWithRelatedRecords) =>
   listEngagementBlockers(to, of, '2027-01-15').length === 0
 
-test('an engagement cannot be closed while a finding is open or was closed without verification', (t) => {
+test('an engagement cannot be closed while a finding is open or was closed without verification', async (t) => {
   let closed = 0
-  fc.assert(
+  await fc.assert(
     fc.property(file, (of) => {
       if (!free('closed', of)) return
       closed += 1
@@ -72,9 +72,9 @@ test('an engagement cannot be closed while a finding is open or was closed witho
   t.true(closed > 0, 'some are closed')
 })
 
-test('an engagement cannot be announced or started while an impairment bars a team member', (t) => {
+test('an engagement cannot be announced or started while an impairment bars a team member', async (t) => {
   let announced = 0
-  fc.assert(
+  await fc.assert(
     fc.property(file, fc.constantFrom<EngagementState[]>('notified', 'programme-approved', 'fieldwork'), (of, to) => {
       if (!free(to, of)) return
       announced += 1
@@ -84,9 +84,9 @@ test('an engagement cannot be announced or started while an impairment bars a te
   t.true(announced > 0, 'some are announced')
 })
 
-test('a report cannot be submitted until every working paper is reviewed', (t) => {
+test('a report cannot be submitted until every working paper is reviewed', async (t) => {
   let sent = 0
-  fc.assert(
+  await fc.assert(
     fc.property(file, (of) => {
       if (!free('final-report', of)) return
       sent += 1
@@ -97,8 +97,8 @@ test('a report cannot be submitted until every working paper is reviewed', (t) =
   t.true(sent > 0, 'some go up')
 })
 
-test('a finding without a response blocks the report exactly until the response period ends', (t) => {
-  fc.assert(
+test('a finding without a response blocks the report exactly until the response period ends', async (t) => {
+  await fc.assert(
     fc.property(file, fc.constantFrom(null, '2027-01-14', '2027-01-15', '2027-01-16'), (of, responseDueOn) => {
       const params = {...of, engagement: {...of.engagement, responseDueOn}}
       const keys = listEngagementBlockers('final-report', params, '2027-01-15').map(({message}) => message.key)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   findAvailableReviewMethod,
   listReviewMethodStatuses,
@@ -62,10 +62,10 @@ test('before the preparer signs a working paper, every review method is unavaila
   t.true(ways.every(({open, reason}) => !open && reason.key === 'reviewWay.closed.notPrepared'))
 })
 
-test('with any mix of auditors and peers, a working paper has an eligible reviewer after the waiting period, and a review by its preparer is always labelled a self-check', (t) => {
+test('with any mix of auditors and peers, a working paper has an eligible reviewer after the waiting period, and a review by its preparer is always labelled a self-check', async (t) => {
   const ids = ['a', 'b', 'c', 'd']
   const some = fc.subarray(ids)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.subarray(ids, {minLength: 1}), some, some, fc.nat(10), (auditors, preparers, peers, days) => {
       const of = asked({
         auditors: auditors.map((accountId) => ({accountId, officialId: null})),

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {drawSample} from '#modules/audit'
 import {type SampleDrawParams, sampleMethods} from '#modules/audit/fieldwork/paper/sample.ts'
 
@@ -18,12 +18,12 @@ const draws = fc
     }),
   )
 
-test('the same population, size, method and seed give the same sample', (t) => {
-  fc.assert(fc.property(draws, (draw) => t.deepEqual(drawSample(draw), drawSample({...draw}))))
+test('the same population, size, method and seed give the same sample', async (t) => {
+  await fc.assert(fc.property(draws, (draw) => t.deepEqual(drawSample(draw), drawSample({...draw}))))
 })
 
-test('a sample has the requested size, and its items are distinct, sorted and within the population', (t) => {
-  fc.assert(
+test('a sample has the requested size, and its items are distinct, sorted and within the population', async (t) => {
+  await fc.assert(
     fc.property(draws, (draw) => {
       const drawn = drawSample(draw)
       t.is(drawn.length, draw.size)
@@ -37,8 +37,8 @@ test('a sample has the requested size, and its items are distinct, sorted and wi
   )
 })
 
-test('an interval sample is evenly spaced', (t) => {
-  fc.assert(
+test('an interval sample is evenly spaced', async (t) => {
+  await fc.assert(
     fc.property(draws, (draw) => {
       const drawn = drawSample({...draw, method: 'interval'})
       const steps = drawn.slice(1).map((number, at) => number - (drawn[at] ?? 0))

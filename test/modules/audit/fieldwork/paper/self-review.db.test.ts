@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type Tx, transact} from '#core'
 import {fixedDateClock, newId, Refusal} from '#lib'
 import {
@@ -64,7 +64,7 @@ test('no sequence of allowed actions lets a co-author review a working paper, ex
       .execute()
   let number = 0
   await fc.assert(
-    fc.asyncProperty(fc.subarray([1, 2]), steps, async (absent, sequence) => {
+    fc.property(fc.subarray([1, 2]), steps, async (absent, sequence) => {
       await deps.db.updateTable('account').set({closedAt: null}).execute()
       const away = new Set<number>(absent)
       for (const who of away) await leave(people[who]?.accountId ?? '', true)

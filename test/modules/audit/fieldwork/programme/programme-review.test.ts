@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {Refusal} from '#lib'
 import type {AuditProcedureTable, SignOffTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {serialiseProgrammeForSignature} from '#modules/audit/fieldwork/programme/programme.ts'
@@ -56,8 +56,8 @@ const signature = (role: SignOffTable['role'], accountId: string, content: strin
   recordedAt: '2027-01-15T00:00:00.000Z',
 })
 
-test('a co-author of a work programme can approve it only by a self-check, and only if no independent reviewer exists', (t) => {
-  fc.assert(
+test('a co-author of a work programme can approve it only by a self-check, and only if no independent reviewer exists', async (t) => {
+  await fc.assert(
     fc.property(
       procedures,
       account,
@@ -99,8 +99,8 @@ test('a co-author of a work programme can approve it only by a self-check, and o
   )
 })
 
-test('a programme’s sign-off stays valid when assignees or due dates change, but not when a procedure’s text changes', (t) => {
-  fc.assert(
+test('a programme’s sign-off stays valid when assignees or due dates change, but not when a procedure’s text changes', async (t) => {
+  await fc.assert(
     fc.property(procedures, account, (rows, who) => {
       const signOffs = [
         signature('preparer', who, serialiseProgrammeForSignature(rows)),
@@ -115,8 +115,8 @@ test('a programme’s sign-off stays valid when assignees or due dates change, b
   )
 })
 
-test('a work programme that the reviewer sent back regains the submitted status only after it is edited and signed again', (t) => {
-  fc.assert(
+test('a work programme that the reviewer sent back regains the submitted status only after it is edited and signed again', async (t) => {
+  await fc.assert(
     fc.property(procedures, account, account, (rows, who, other) => {
       const content = serialiseProgrammeForSignature(rows)
       const signOffs = [signature('preparer', who, content), signature('returner', other, content)]

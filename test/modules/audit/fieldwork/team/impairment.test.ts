@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {ImpairmentTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {
   countAuditorsInCoolingOff,
@@ -191,8 +191,8 @@ const histories = fc
 
 const units = [state('group', {parentId: 'agency'}), state('audit', {parentId: 'agency'})]
 
-test('a cooling-off impairment is found exactly when the auditor worked at the agency in the year before the audit or since', (t) => {
-  fc.assert(
+test('a cooling-off impairment is found exactly when the auditor worked at the agency in the year before the audit or since', async (t) => {
+  await fc.assert(
     fc.property(histories, days, (postings, today) => {
       const until = today > start ? today : start
       const from = addMonths(start, -12)
@@ -209,8 +209,8 @@ test('a cooling-off impairment is found exactly when the auditor worked at the a
   )
 })
 
-test('neither a disclosure nor the chief auditor’s role lifts a cooling-off impairment', (t) => {
-  fc.assert(
+test('neither a disclosure nor the chief auditor’s role lifts a cooling-off impairment', async (t) => {
+  await fc.assert(
     fc.property(histories, days, fc.boolean(), (postings, today, isChief) => {
       const plain = found({postings, units}, engagement, today)
       const rows = plain.map(({reference}, at) =>
@@ -224,9 +224,9 @@ test('neither a disclosure nor the chief auditor’s role lifts a cooling-off im
   )
 })
 
-test('one auditor’s impairments do not depend on which other auditors are checked at the same time', (t) => {
+test('one auditor’s impairments do not depend on which other auditors are checked at the same time', async (t) => {
   const two = histories.map((rows) => rows.map((each) => ({...each, officialId: 'two'})))
-  fc.assert(
+  await fc.assert(
     fc.property(histories, two, (one, other) => {
       const of = (postings: Posting[]) => found({postings, units}).filter(({officialId}) => officialId === 'one')
       t.deepEqual(of([...other, ...one]), of(one))

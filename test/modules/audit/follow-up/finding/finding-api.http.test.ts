@@ -49,7 +49,7 @@ test('the list has the rows and words of the board, over all its pages and for e
   await writeFixtureInTransaction(deps, (db) => db.insertInto('finding').values(copies).execute())
   for (const query of ['', 'order=severity', 'order=age', 'what=overdue', 'origin=others', `agency=${agency}`]) {
     const onPage = []
-    for (let next = `${findings}?${query}`; next; ) {
+    for (let next = `${findings}?${query}`; next;) {
       const page = (await chief.client.getJson(next)).json()
       onPage.push(...page.items)
       next = page.next

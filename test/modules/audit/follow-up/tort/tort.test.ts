@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {TortStepKind} from '#modules/audit/follow-up/tort/tables.ts'
 import {
   calculateTortAmounts,
@@ -93,9 +93,9 @@ test('a case closed early has an outstanding amount only if someone was ruled li
   t.like(standing(...inquired, liable, at('closed', '2024-09-01')), {amount: 600, outstanding: 600})
 })
 
-test('after any sequence of steps, the next step can be recorded and the amounts add up', (t) => {
+test('after any sequence of steps, the next step can be recorded and the amounts add up', async (t) => {
   const choices = fc.array(fc.tuple(fc.nat(), fc.integer({min: 1, max: 2000})), {maxLength: 16})
-  fc.assert(
+  await fc.assert(
     fc.property(choices, (chosen) => {
       const steps: TortStepSummary[] = []
       let paid = 0

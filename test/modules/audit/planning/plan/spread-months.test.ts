@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {sumCounts} from '#lib'
 import {assignAuditsToMonths, type UnscheduledPlanAudit} from '#modules/audit/planning/new-year/spread-months.ts'
 import {fiscalMonths} from '#modules/audit/planning/plan/annual-audit-plan.ts'
@@ -64,8 +64,8 @@ const anyYear = (share: number) =>
       return {...unit, audits: audits.map((each) => ({...each, ...chosen.get(each.id)!}))}
     })
 
-test('if the year has room for the audits, no period gets more person-days than it has working days', (t) => {
-  fc.assert(
+test('if the year has room for the audits, no period gets more person-days than it has working days', async (t) => {
+  await fc.assert(
     fc.property(anyYear(1), ({audits, capacity}) => {
       t.true(audits.every(({fits, months}) => fits && months.length > 0))
       const periods = openMonths.flatMap((_, first) =>
@@ -81,15 +81,17 @@ test('if the year has room for the audits, no period gets more person-days than 
   )
 })
 
-test('a plan spread over the months can be fully scheduled if it needs at most two thirds of the working days', (t) => {
-  const unplaced = fc.sample(anyYear(2 / 3), {seed: 2571, numRuns: 40}).flatMap(({audits, auditors, leaves}) => {
-    const works = audits.map(({id, personDays, months, times}) => ({
-      ...{what: id, unplaced: personDays, months, times, isOrdered: false, risk: null, level: null},
-      ...{team: auditors, tied: [], rivals: [], barOf: () => null},
-    }))
-    const {unfit} = proposeSchedule({works, auditors, leaves, calendar, span, slots: [], isAnew: false})
-    return unfit.map(({missing}) => missing)
-  })
+test('a plan spread over the months can be fully scheduled if it needs at most two thirds of the working days', async (t) => {
+  const unplaced = (await fc.sample(anyYear(2 / 3), {seed: 2571, numRuns: 40})).flatMap(
+    ({audits, auditors, leaves}) => {
+      const works = audits.map(({id, personDays, months, times}) => ({
+        ...{what: id, unplaced: personDays, months, times, isOrdered: false, risk: null, level: null},
+        ...{team: auditors, tied: [], rivals: [], barOf: () => null},
+      }))
+      const {unfit} = proposeSchedule({works, auditors, leaves, calendar, span, slots: [], isAnew: false})
+      return unfit.map(({missing}) => missing)
+    },
+  )
   t.deepEqual(unplaced, [])
 })
 

@@ -140,7 +140,7 @@ test('300 auditable areas appear once each across three grid pages, with as many
   await insertManyAuditables(deps, unit, 297, (at) => ({name: `อีกเรื่อง ${at}`}))
   t.is(await cost(), few)
   const seen: string[] = []
-  for (let next: string | null = `${page}&show=mine`; next !== null; ) {
+  for (let next: string | null = `${page}&show=mine`; next !== null;) {
     const {items, action, last} = await readPageJson(chief, next)
     seen.push(...items.map(({id}: Row) => id))
     const filled = Object.assign({}, ...items.map(({id}: Row) => row(id, '12321')), last && {after: last})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {buildBudgetRanker, suggestRiskScores} from '#modules/audit/planning/risk/risk-suggestion.ts'
 
 const seeded = {seed: 2571, numRuns: 200}
@@ -19,7 +19,7 @@ test('budgets are classified by size into a lowest, middle and highest third, an
   t.is(buildBudgetRanker([1, 2])(2), null)
 })
 
-test('an additional finding never lowers a suggested score or takes it above the scale', (t) => {
+test('an additional finding never lowers a suggested score or takes it above the scale', async (t) => {
   const score = fc.integer({min: 1, max: 3})
   const grounds = fc.record({
     scale: fc.constantFrom(3, 5),
@@ -44,5 +44,5 @@ test('an additional finding never lowers a suggested score or takes it above the
       }),
     )
   })
-  t.notThrows(() => fc.assert(holds, seeded))
+  await t.notThrowsAsync(fc.assert(holds, seeded))
 })

@@ -70,7 +70,7 @@ test('the risk ranking continues across pages, highest first, and lists each aud
     assessors: 1,
   }))
   const rows: Row[] = []
-  for (let next: string | null = `${risk}?year=${year}`; next !== null; ) {
+  for (let next: string | null = `${risk}?year=${year}`; next !== null;) {
     const page: {items: Row[]; next: string | null} = await readPageJson(chief, next)
     rows.push(...page.items)
     next = page.next

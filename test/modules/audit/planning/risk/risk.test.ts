@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {calculatePlanCapacity} from '#modules/audit/planning/plan/annual-audit-plan.ts'
 import {
   budgetSources,
@@ -38,8 +38,8 @@ const scoresUpTo = (scale: number) =>
     .array(fc.integer({min: 1, max: scale}), {minLength: 5, maxLength: 5})
     .map((of) => Object.fromEntries(riskFactorKeys.map((key, at) => [key, of[at]])) as Scores)
 
-test('a risk score is the weighted mean of the factor scores in hundredths, and lies between the lowest and the highest', (t) => {
-  fc.assert(
+test('a risk score is the weighted mean of the factor scores in hundredths, and lies between the lowest and the highest', async (t) => {
+  await fc.assert(
     fc.property(factors, scoresUpTo(5), (of, scores) => {
       const risk = calculateRiskScore(scores, {factors: of})
       const said = Object.values(scores)
@@ -51,9 +51,9 @@ test('a risk score is the weighted mean of the factor scores in hundredths, and 
   )
 })
 
-test('raising a factor score never lowers the risk score or the risk level', (t) => {
+test('raising a factor score never lowers the risk score or the risk level', async (t) => {
   const rank = {low: 0, medium: 1, high: 2}
-  fc.assert(
+  await fc.assert(
     fc.property(
       factors,
       scoresUpTo(4),
@@ -70,8 +70,8 @@ test('raising a factor score never lowers the risk score or the risk level', (t)
   )
 })
 
-test('the bounds used to filter by risk level agree with the level that each score gets', (t) => {
-  fc.assert(
+test('the bounds used to filter by risk level agree with the level that each score gets', async (t) => {
+  await fc.assert(
     fc.property(fc.integer({min: 100, max: 500}), fc.integer({min: 100, max: 500}), (risk, highFrom) => {
       const bounds = riskLevelThresholds({highFrom})
       t.is(
@@ -82,10 +82,10 @@ test('the bounds used to filter by risk level agree with the level that each sco
   )
 })
 
-test('the mean of several auditors’ scores lies within their range, ignores their order, and is null without scores', (t) => {
+test('the mean of several auditors’ scores lies within their range, ignores their order, and is null without scores', async (t) => {
   t.is(meanRiskScore([]), null)
   t.is(meanRiskScore([201, 202]), 202, 'half up')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.integer({min: 100, max: 500}), {minLength: 1, maxLength: 9}), (risks) => {
       const mean = meanRiskScore(risks) ?? 0
       t.true(mean >= Math.min(...risks) && mean <= Math.max(...risks))
@@ -115,10 +115,10 @@ const wrongInOpinion = (scale: 3 | 5, body: Record<string, unknown>) =>
     .problemsWith([])
     .map(({field}) => field)
 
-test('factor weights must add up to exactly 1.00, and the error states their actual sum', (t) => {
-  fc.assert(fc.property(weights, (of) => t.deepEqual(told(typedBasis(of)), [])))
+test('factor weights must add up to exactly 1.00, and the error states their actual sum', async (t) => {
+  await fc.assert(fc.property(weights, (of) => t.deepEqual(told(typedBasis(of)), [])))
   const any = fc.array(fc.integer({min: 0, max: 100}), {minLength: 5, maxLength: 5})
-  fc.assert(
+  await fc.assert(
     fc.property(any, (of) => {
       const sum = of.reduce((total, weight) => total + weight, 0)
       if (sum === 100) return
@@ -161,7 +161,7 @@ test('a fiscal year uses the latest planning criteria that start in or before th
   t.is(pickPlanningBasis(rows, 'u', 2580).highFrom, 202)
 })
 
-test('remaining capacity falls by each added audit’s person-days, and rises by each added auditor’s available days', (t) => {
+test('remaining capacity falls by each added audit’s person-days, and rises by each added auditor’s available days', async (t) => {
   const days = fc.integer({min: 0, max: 60})
   const spent = fc.record({
     auditors: fc.integer({min: 1, max: 9}),
@@ -171,7 +171,7 @@ test('remaining capacity falls by each added audit’s person-days, and rises by
     reserveDays: days,
   })
   const items = fc.array(fc.record({personDays: fc.integer({min: 1, max: 90})}), {maxLength: 9})
-  fc.assert(
+  await fc.assert(
     fc.property(spent, items, fc.integer({min: 200, max: 250}), (of, asked, workingDays) => {
       const before = calculatePlanCapacity(of, asked, workingDays)
       t.is(before.available - before.asked - before.reserve, before.left)
@@ -182,9 +182,9 @@ test('remaining capacity falls by each added audit’s person-days, and rises by
   )
 })
 
-test('a fiscal year’s working days equal a day-by-day count of the weekdays that are not holidays', (t) => {
+test('a fiscal year’s working days equal a day-by-day count of the weekdays that are not holidays', async (t) => {
   const day = fc.date({min: new Date('2026-10-01'), max: new Date('2027-09-30'), noInvalidDate: true})
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(day, {maxLength: 30}), (dates) => {
       const holidays = dates.map((date) => ({day: date.toISOString().slice(0, 10), name: 'วันหยุด'}))
       let plain = 0

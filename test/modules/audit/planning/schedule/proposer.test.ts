@@ -1,6 +1,6 @@
 import {deepEqual} from 'node:assert/strict'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {findFirstSharedFreePeriod} from '#modules/audit/planning/schedule/free-days.ts'
 import type {SchedulableWork, SchedulingInput} from '#modules/audit/planning/schedule/proposal/proposal.ts'
 import {proposeSchedule} from '#modules/audit/planning/schedule/proposal/proposer.ts'
@@ -68,8 +68,8 @@ const anySituation = fc
       .filter(({personDays}) => personDays > 0),
   }))
 
-test('for any input, the proposed schedule passes an independent checker and is deterministic', (t) => {
-  fc.assert(
+test('for any input, the proposed schedule passes an independent checker and is deterministic', async (t) => {
+  await fc.assert(
     fc.property(anySituation, (situation) => {
       const proposal = proposeSchedule(situation)
       deepEqual(listScheduleViolations(situation, proposal), [])
@@ -148,11 +148,11 @@ test('a specially ordered audit uses free auditors, or else displaces the audit 
   t.deepEqual(starts(works, {slots: slots.slice(2), isAnew: true}), ['z a 10-01', 'z b 10-01'])
 })
 
-test('the search for a team’s first common free period agrees with a brute-force search', (t) => {
+test('the search for a team’s first common free period agrees with a brute-force search', async (t) => {
   const days = Array.from({length: 123}, (_, at) => addDays(span.fromDay, at)).filter((each) =>
     countSpanWorkingDays({fromDay: each, toDay: each}, calendar),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(period), fc.subarray(people, {minLength: 1}), fc.nat(15), (leaves, team, more) => {
       const tried = days
         .map((fromDay, at) => ({fromDay, toDay: days[at + more]}))

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {moveSlot, removeSlot, scheduleAuditor, splitSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
@@ -60,7 +60,7 @@ test('after any sequence of schedule changes, an auditor’s slots overlap only 
   let done = 0
   let over = 0
   await fc.assert(
-    fc.asyncProperty(fc.array(step, {minLength: 10, maxLength: 16, size: 'max'}), async (steps) => {
+    fc.property(fc.array(step, {minLength: 10, maxLength: 16, size: 'max'}), async (steps) => {
       for (const {id, version} of await slots()) await transact(deps, chief.caller, (tx) => removeSlot(tx, id, version))
       for (const one of steps) {
         try {

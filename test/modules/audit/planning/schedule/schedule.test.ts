@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {listSlotWarnings, splitSlotPeriod, validateSlot} from '#modules/audit/planning/schedule/slot.ts'
 import {
   apportionByWeight,
@@ -24,8 +24,8 @@ const slotOf = ({fromDay, length, part}: {fromDay: string; length: number; part:
   personDays: Math.max(1, Math.round(part * length)),
 })
 
-test('distributing a total by weights preserves the total, and gives nothing to a zero weight', (t) => {
-  fc.assert(
+test('distributing a total by weights preserves the total, and gives nothing to a zero weight', async (t) => {
+  await fc.assert(
     fc.property(fc.nat(400), fc.array(fc.nat(31), {minLength: 1, maxLength: 14}), (total, weights) => {
       const parts = apportionByWeight(total, weights)
       t.is(
@@ -38,8 +38,8 @@ test('distributing a total by weights preserves the total, and gives nothing to 
   )
 })
 
-test('a slot’s monthly person-days add up to the slot’s total', (t) => {
-  fc.assert(
+test('a slot’s monthly person-days add up to the slot’s total', async (t) => {
+  await fc.assert(
     fc.property(slot, (input) => {
       const own = slotOf(input)
       const months = [...personDaysByMonth(own, calendar).values()]
@@ -56,8 +56,8 @@ test('working days in overlapping periods are counted once', (t) => {
   t.is(countDistinctWorkingDays([span, {fromDay: '2027-11-03', toDay: '2027-11-08'}, span], calendar), 6)
 })
 
-test('splitting a slot preserves its dates and person-days, and each part gets at least one person-day and no more than its length', (t) => {
-  fc.assert(
+test('splitting a slot preserves its dates and person-days, and each part gets at least one person-day and no more than its length', async (t) => {
+  await fc.assert(
     fc.property(slot, fc.nat(58), (input, after) => {
       const own = slotOf(input)
       fc.pre(countSpanDays(own) > 1 && own.personDays > 1)
@@ -73,8 +73,8 @@ test('splitting a slot preserves its dates and person-days, and each part gets a
   )
 })
 
-test('a slot gets an overlap error or warning exactly when it overlaps another slot of the same auditor', (t) => {
-  fc.assert(
+test('a slot gets an overlap error or warning exactly when it overlaps another slot of the same auditor', async (t) => {
+  await fc.assert(
     fc.property(slot, slot, fc.boolean(), (one, other, same) => {
       const there = {...slotOf(other), officialId: 'a', engagementId: same ? 'x' : 'y', title: 'อีกงาน'}
       const placed = {...slotOf(one), officialId: 'a'}

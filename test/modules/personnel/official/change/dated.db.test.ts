@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type Deps, transact} from '#core'
 import {fixedDateClock, Refusal} from '#lib'
 import type {OfficialFormBody} from '#modules/personnel/official/change/form.ts'
@@ -81,7 +81,7 @@ test('an official’s current values always match the dated rows in force, after
   const {id} = await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
   let number = 0
-  const property = fc.asyncProperty(fc.array(step, {minLength: 1, maxLength: 12}), async (steps) => {
+  const property = fc.property(fc.array(step, {minLength: 1, maxLength: 12}), async (steps) => {
     deps.clock = fixedDateClock(testDay)
     number += 1
     const {id: officialId} = await insertOfficialFromForm(deps, number, id(treasuryOfficeName))

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {buildFieldPermissionCheck, can, type Deps, type Role, roles, transact, translator} from '#core'
 import {newId} from '#lib'
 import {officialsPage} from '#modules/personnel/official/list/list.page.ts'
@@ -59,7 +59,7 @@ async function register(t: ExecutionContext, count = 230) {
   const units = await seedTestUnits(deps)
   const some = [treasury, auditUnit, provincialOffice, 'กลุ่มงานอำนวยการ', 'กลุ่มงานควบคุมโรคติดต่อ', province]
   const unitIds = some.map((name) => units.named(name).id)
-  const made = fc.sample(official(unitIds), {numRuns: count, seed: 257})
+  const made = await fc.sample(official(unitIds), {numRuns: count, seed: 257})
   const rows = made.map((values, at) =>
     buildNewOfficialRow(deps.keys, newId(), {...values, nationalId: fakeNationalId(at + 1)}, deps.clock.now()),
   )
@@ -235,7 +235,7 @@ test('arbitrary cursor and filter parameters still return a valid page', async (
   const {deps, units} = await register(t, 60)
   const {ability} = await callerOf(deps, units, 'hr-head', province, null)
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.dictionary(fc.constantFrom('after', 'before', 'q', 'unit', 'kind', 'status'), fc.string()),
       async (query) => {
         const {items} = await pageOf(deps, ability, query)
@@ -250,7 +250,7 @@ test('search finds officials by part of a name or position title, or by position
   const {deps, units} = await register(t, 30)
   const {ability} = await callerOf(deps, units, 'hr-head', province, null)
   const unitId = units.named(treasury).id
-  const values = {...fc.sample(official([unitId]), {numRuns: 1, seed: 1})[0]} as ParsedOfficial
+  const values = {...(await fc.sample(official([unitId]), {numRuns: 1, seed: 1}))[0]} as ParsedOfficial
   const id = newId()
   const row = buildNewOfficialRow(
     deps.keys,
@@ -337,7 +337,7 @@ test('the register-wide and per-unit query strategies return the same officials'
   const {deps, units, rows} = await register(t)
   const ids = [treasury, auditUnit, provincialOffice].map((name) => units.named(name).id)
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.record({
         units: fc.subarray(ids, {minLength: 1}),
         own: fc.option(fc.constantFrom(...rows.slice(0, 40)), {nil: null}),

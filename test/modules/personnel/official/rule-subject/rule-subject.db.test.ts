@@ -71,7 +71,7 @@ test('compliance data is loaded with one query per batch, and covers each servin
     .sort()
   const queries = countQueries(deps)
   const found: string[] = []
-  for (let after: string | null = null; ; ) {
+  for (let after: string | null = null; ;) {
     const piece = await officialRuleSubject.facts(deps, {after, limit: 3})
     found.push(...piece.map(({id}) => id))
     if (piece.length < 3) break

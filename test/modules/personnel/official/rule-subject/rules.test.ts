@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {loadCatalogue} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {personnelTypes} from '#modules/personnel'
@@ -48,9 +48,9 @@ test('an official born on 1 October retires on their 60th birthday, and one born
   t.is(calculateRetirementDate('1949-10-02', 60), '2010-10-01')
 })
 
-test('the retirement date is the first 1 October on or after the 60th birthday', (t) => {
+test('the retirement date is the first 1 October on or after the 60th birthday', async (t) => {
   const birthDates = fc.integer({min: 0, max: 36_500}).map((days) => addDays('1930-01-01', days))
-  fc.assert(
+  await fc.assert(
     fc.property(birthDates, (birthDate) => {
       const day = calculateRetirementDate(birthDate, 60)
       t.is(day.slice(4), '-10-01')

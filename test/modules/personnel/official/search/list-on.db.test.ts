@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {newId} from '#lib'
 import {loadPastOfficialListPage} from '#modules/personnel/official/list/list.read.ts'
 import {buildOfficialRecordAsOf} from '#modules/personnel/official/moment/moment.file.ts'
@@ -34,7 +34,10 @@ async function province(t: ExecutionContext, count: number) {
   const deps = await testDeps(t)
   const {units, named} = await seedTestUnits(deps)
   const ids = units.slice(0, 4).map(({id}) => id)
-  const said = fc.sample(fc.record({postings: fc.array(told), statuses: fc.array(told)}), {numRuns: count, seed: 5})
+  const said = await fc.sample(fc.record({postings: fc.array(told), statuses: fc.array(told)}), {
+    numRuns: count,
+    seed: 5,
+  })
   for (const [at, {postings, statuses}] of said.entries()) {
     const officialId = await insertTestOfficial(deps, ids[at % 4] ?? '', {
       firstName: names[at % 6] ?? '',
@@ -79,7 +82,7 @@ test('the list as of a date matches the officials’ files on that date, in name
     )
   let found = 0
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.record({
         asOf: day,
         knownOn: fc.option(fc.constantFrom('2021-01-01', testDay), {nil: null}),

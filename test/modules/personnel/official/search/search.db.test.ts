@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {type Deps, transact} from '#core'
 import {packBuckets, unpackBuckets} from '#core/db/buckets.ts'
 import {newId} from '#lib'
@@ -66,16 +66,14 @@ const readFrom = (person: Person, unitId: string): Omit<ParsedOfficial, 'nationa
 async function register(t: ExecutionContext, count: number) {
   const deps = await testDeps(t)
   const units = (await seedTestUnits(deps)).units.slice(0, 4).map(({id}) => id)
-  const rows = fc
-    .sample(person, {numRuns: count, seed: 257})
-    .map((each, at) =>
-      buildNewOfficialRow(
-        deps.keys,
-        newId(),
-        {...readFrom(each, units[at % 4] ?? ''), nationalId: fakeNationalId(at + 1)},
-        deps.clock.now(),
-      ),
-    )
+  const rows = (await fc.sample(person, {numRuns: count, seed: 257})).map((each, at) =>
+    buildNewOfficialRow(
+      deps.keys,
+      newId(),
+      {...readFrom(each, units[at % 4] ?? ''), nationalId: fakeNationalId(at + 1)},
+      deps.clock.now(),
+    ),
+  )
   await write(deps, (tx) => insertOfficials(tx.db, rows, tx), rows[0]?.id)
   return {deps, units, rows}
 }
@@ -102,12 +100,12 @@ const part = (rows: readonly OfficialRow[]) =>
 test('a search through the trigram index returns the same pages as a full scan', async (t) => {
   const {deps, units, rows} = await register(t, 400)
   const renamed = rows.filter((_, at) => at % 5 === 0)
-  const names = fc.sample(person, {numRuns: renamed.length, seed: 9})
+  const names = await fc.sample(person, {numRuns: renamed.length, seed: 9})
   const changes = renamed.map((row, at) => ({row, values: {...row, ...names[at]}}))
   await write(deps, (tx) => changeOfficials(tx.db, changes, tx), renamed[0]?.id)
   let found = 0
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.record({
         text: part(rows).filter((text) => text !== ''),
         units: fc.option(fc.subarray(units, {minLength: 1}), {nil: null}),
@@ -168,14 +166,16 @@ test('a search for part of a name does no full table scan', async (t) => {
   }
 })
 
-test('the search index’s buckets of officials are in name order, and are unchanged by encoding and decoding', (t) => {
-  const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
+test('the search index’s buckets of officials are in name order, and are unchanged by encoding and decoding', async (t) => {
+  const names = (await fc.sample(person, {numRuns: 2000, seed: 3})).map(({firstName, surname}) =>
+    sortKey(firstName, surname),
+  )
   const ranges = names.sort().map((key) => extractNamePrefixFromBucket(calculateOfficialSearchBucket(key)))
   t.deepEqual(
     ranges,
     ranges.toSorted((a, b) => a - b),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.nat(2 ** 29 - 1)), (some) => {
       const buckets = Uint32Array.from(some).sort()
       t.deepEqual(unpackBuckets([packBuckets(buckets)]), buckets)

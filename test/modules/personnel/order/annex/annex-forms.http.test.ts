@@ -137,7 +137,7 @@ for (const kind of ['relocate', 'second', 'salary', 'resign'] as const)
       t.like(expected, {wrong: false, total: 2})
       for (const layout of kind === 'relocate' ? tableLayouts : [])
         t.deepEqual(linesOn(await send(workbookWithLayouts(clean, layout))), linesOn(expected), layout)
-      assertSameAcrossLayouts(t, clean, buildOrderAnnexImportFormat(getAnnexColumnsForAction(kind)!, units))
+      await assertSameAcrossLayouts(t, clean, buildOrderAnnexImportFormat(getAnnexColumnsForAction(kind)!, units))
     },
   )
 

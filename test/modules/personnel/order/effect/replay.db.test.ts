@@ -3,7 +3,7 @@
 // according to the data recorded by any other date.
 
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {transact} from '#core'
 import {Refusal} from '#lib'
 import {importOfficials} from '#modules/personnel'
@@ -131,7 +131,7 @@ test('after any sequence of orders, corrections and imports, queries by effectiv
       .where('id', '=', official)
       .executeTakeFirstOrThrow()) as OfficialRow
 
-  const property = fc.asyncProperty(fc.array(step, {minLength: 1, maxLength: 14}), async (steps) => {
+  const property = fc.property(fc.array(step, {minLength: 1, maxLength: 14}), async (steps) => {
     today = begin
     const people: {id: string; number: number; said: Statement[]}[] = []
     for (let each = 0; each < 2; each += 1) {
@@ -323,5 +323,5 @@ test('after any sequence of orders, corrections and imports, queries by effectiv
         }
     }
   })
-  await t.notThrowsAsync(async () => fc.assert(property, {numRuns: getPropertyTestRunCount(60), endOnFailure: false}))
+  await t.notThrowsAsync(fc.assert(property, {numRuns: getPropertyTestRunCount(60), endOnFailure: false}))
 })

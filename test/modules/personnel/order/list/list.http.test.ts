@@ -84,7 +84,7 @@ test('paging through a long list in either sort order returns each order exactly
   await deps.db.insertInto('personnelOrder').values(more).execute()
   for (const order of ['recorded', 'effective']) {
     const seen: {id: string; effectiveOn: string}[] = []
-    for (let next: string | null = `/personnel/orders?order=${order}`; next; ) {
+    for (let next: string | null = `/personnel/orders?order=${order}`; next;) {
       const page: {items: typeof seen; next: string | null} = (await hr.getJson(next)).json()
       seen.push(...page.items)
       next = page.next

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type {Deps} from '#core'
 import {newId} from '#lib'
 import {loadLatestUnitState, loadUnitRenameDates} from '#modules/personnel/unit/unit.store.ts'
@@ -73,7 +73,7 @@ test('an issued order’s text is unaffected by later changes, and a changed nam
   const story = fc.array(fc.tuple(fc.constantFrom(...Object.keys(changes)), fc.constantFrom('รักไทย', 'กล้าหาญ')), {
     maxLength: 4,
   })
-  const holds = fc.asyncProperty(story, async (told) => {
+  const holds = fc.property(story, async (told) => {
     for (const [name, word] of told) await changes[name as keyof typeof changes]({deps, officialId, unitId}, word)
     t.is(sheetOf((await hr.get(print)).text), before)
   })

@@ -44,7 +44,7 @@ export async function* readFindingBatches<Row extends FindingsBoardRow>(
   readPage: ReadPage<Row>,
 ) {
   const severities = await loadSeverityLevels(db, today)
-  for (let last: Row | undefined; ; ) {
+  for (let last: Row | undefined; ;) {
     const from = last ? buildBoardCursor(last, filter) : null
     const batch: Row[] = await readPage(db, units, filter, {today, from, limit: findingsBatchSize, severities})
     yield batch

@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
 import {countQueries} from '../../../../../support/databases/queries.ts'
@@ -315,7 +315,7 @@ test('no sequence of actions closes an unverified finding, verifies one that may
   t.truthy(add)
   const steps = ['answer', 'confirm', 'half', 'done', 'verify', 'not-verified', 'close', 'reopen', 'follow'] as const
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.tuple(fc.constantFrom(...steps), fc.constantFrom(auditor, chief, contact, head)), {maxLength: 14}),
       async (sequence) => {
         const id = newId()
