@@ -17,7 +17,6 @@ import {nameImportColumn, nameImportColumns} from './import-names.ts'
 import {messageFolders} from './message-folders.ts'
 import {type CompiledMessage, compileMessage, type MessageFormatters} from './phrase.ts'
 
-export type {Lang}
 export const langs: readonly Lang[] = ['th', 'en']
 
 type Values = Record<string, string | number>

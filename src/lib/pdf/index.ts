@@ -18,7 +18,7 @@ export type {
   UnstampedPdf,
 } from './book.ts'
 export {type ConversionFailure, convertToPdf, listMissingLibreOfficeComponents} from './convert.ts'
-export type {ImportedPdfOrPicture, PublicCopy}
+export type {ImportedPdfOrPicture}
 
 /**
  * Extracts the page count and text of each file in a worker thread. A file that crashes the thread counts as broken,
