@@ -11,5 +11,5 @@ export default {
   // users and watches for database writes. With concurrent tests, it would blame one test's writes on another.
   serial: true,
   timeout: '10m',
-  nodeArguments: ['--import=./src/quick-start.js', '--import=./src/lib/polyfills.ts'],
+  nodeArguments: ['--import=./src/quick-start.js'],
 }

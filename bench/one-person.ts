@@ -1,6 +1,5 @@
 // Measures the processor time of Today without the cache, and of everyday saves with their jobs. It runs only on Linux;
 // see docs/operating/performance.md for the method. Usage: `node bench/one-person.ts [--against <commit>] [--mariadb]`
-import '#lib/polyfills.ts'
 import {mkdtempDisposableSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'

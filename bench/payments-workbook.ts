@@ -1,6 +1,5 @@
 // Generates a workbook with a year of invented payments or contracts, as a spreadsheet program saves it: with shared
 // strings, and dates as formatted serial numbers.
-import '#lib/polyfills.ts'
 import {Readable} from 'node:stream'
 import {buffer} from 'node:stream/consumers'
 import {ZipFile} from 'yazl'

@@ -1,7 +1,6 @@
 // Compares an office with ten years of records against one with a single year. It runs only on Linux; see
 // docs/operating/performance.md for the method. Usage:
 // `node bench/years.ts [night] [start] [pages] [saves] [backup] [--mariadb] [--officials 5000] [--page <pattern>]`
-import '#lib/polyfills.ts'
 import {cpSync, mkdirSync, mkdtempDisposableSync, rmSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'

@@ -7,7 +7,7 @@ modules=${self%/*}/..
 
 # MUKDA_NODE=false makes a `node` fail that only leads back here, as a version manager's may.
 fits() {
-  case $(MUKDA_NODE=false "$1" -v) in v1?.* | v2[0-3].*) return 1 ;; esac
+  case $(MUKDA_NODE=false "$1" -v) in v1?.* | v2[0-5].*) return 1 ;; esac
   MUKDA_NODE=false NODE_OPTIONS='' "$1" "$modules/../bin/node-fits.js"
 } </dev/null >/dev/null 2>&1
 
@@ -32,5 +32,5 @@ done
 case $npm_lifecycle_event in
   postinstall | prepare) [ -x "$npm_node_execpath" ] && exec "$npm_node_execpath" "$@" ;;
 esac
-echo 'Install a full build of Node.js 24.7 or later, because the one that comes with Mukda is missing or cannot start on this computer.' >&2
+echo 'Install a full build of Node.js 26 or later, because the one that comes with Mukda is missing or cannot start on this computer.' >&2
 exit 1

@@ -40,7 +40,7 @@ export function requireSuitableNode() {
   if (own) return own
   if (bundled && starts(bundled)) return bundled
   process.stderr.write(
-    'Install a full build of Node.js 24.7 or later, because the one that comes with Mukda is missing or cannot start on this computer.\n',
+    'Install a full build of Node.js 26 or later, because the one that comes with Mukda is missing or cannot start on this computer.\n',
   )
   process.exit(1)
 }

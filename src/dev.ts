@@ -1,7 +1,6 @@
 // `npm run dev`: runs the demo with persistent data, and restarts it on every file change. This file imports no
-// application code, so that it survives any error there. `node --watch` is unsuitable: Node.js 24 on Linux stops
-// watching a file that was saved by renaming, and Node.js 26 sends its own messages from every worker thread, which
-// break the reading of workbooks.
+// application code, so that it survives any error there. `node --watch` is unsuitable, because it sends its own
+// messages from every worker thread, which break the reading of workbooks.
 import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import {type FSWatcher, readdirSync, statSync, watch} from 'node:fs'

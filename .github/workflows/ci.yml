@@ -19,7 +19,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
-        with: {node-version: 20, cache: npm}
+        with: {node-version: 26, cache: npm}
       - run: npm ci
       - run: npm run check
 
@@ -29,7 +29,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
-        with: {node-version: 20}
+        with: {node-version: 26}
       - run: npm audit
 
   docker:
@@ -44,7 +44,7 @@ jobs:
     runs-on: ubuntu-latest
     # the tests use Debian's MariaDB, Galera and Chromium, and keep their databases in /dev/shm
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=6g
     timeout-minutes: 60
     strategy:
@@ -76,7 +76,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
-        with: {node-version: 20, cache: npm}
+        with: {node-version: 26, cache: npm}
       - run: npm ci
       - uses: actions/download-artifact@v5
         with:
@@ -91,6 +91,6 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
-        with: {node-version: 20, cache: npm}
+        with: {node-version: 26, cache: npm}
       - run: npm ci
       - run: npm test

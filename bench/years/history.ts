@@ -1,6 +1,5 @@
 // Plays ten years of the simulated office, and saves its database after the first and after the tenth year. Usage:
 // `history.ts <folder>`. The simulation's monthly checks are left out, because only the records are needed.
-import '#lib/polyfills.ts'
 import {mkdirSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {sql} from 'kysely'

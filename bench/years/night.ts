@@ -1,6 +1,5 @@
 // Runs the nightly jobs without the backup, and prints the processor time of each job as JSON. With `--first`, the trail
 // is sealed and every record is checked beforehand.
-import '#lib/polyfills.ts'
 import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
 import {prepareDatabase} from '#app/prepare.ts'

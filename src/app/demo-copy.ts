@@ -32,10 +32,6 @@ type FolderWriter = (folder: string) => Promise<void>
 /** How often a move or removal is retried. On Windows, a virus scanner briefly locks new files. */
 const maxRetries = 10
 
-/**
- * Removes a file or folder recursively. Avoids `rmSync`, which in some versions of Node.js 24 fails on Windows for
- * paths with Thai characters.
- */
 const removeRecursively = (path: string) => rm(path, {recursive: true, force: true, maxRetries})
 
 async function rename(from: string, to: string): Promise<void> {

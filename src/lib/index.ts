@@ -1,7 +1,5 @@
 // Utilities that know nothing of the application: caches, clock, encryption, ids, tokens, lazy loading and refusals.
 
-import './polyfills.ts'
-
 export {createNumberedFile, removeIdleTemporaryFiles, replaceFile} from './atomic-file.ts'
 export {createObjectCache} from './cache.ts'
 export {

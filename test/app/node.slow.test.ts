@@ -6,7 +6,7 @@ import manifest from '../../package.json' with {type: 'json'}
 import {isWindows, tempFolder} from '../support/system/folder.ts'
 
 const advice =
-  'Install a full build of Node.js 24.7 or later, because the one that comes with Mukda is missing or cannot start on this computer.\n'
+  'Install a full build of Node.js 26 or later, because the one that comes with Mukda is missing or cannot start on this computer.\n'
 const loaderError = 'version GLIBC_2.28 not found\n'
 
 const script = (text: string) => `#!/bin/sh\n${text}\n`
@@ -93,7 +93,7 @@ withShell('the installed Node.js is used if it is suitable, and the bundled Node
   const chosen = (path: string[], env = {}) => run('node -p process.env.RUN_BY', {path, env}).stdout.trim()
   const unfit = [
     addNode('old', script('echo v20.20.2')),
-    addNode('lacking', script('echo v24.1.0; [ "$1" = -v ]')),
+    addNode('lacking', script('echo v26.1.0; [ "$1" = -v ]')),
     addNode('circle', script(`exec "${link}" "$@"`)),
   ]
   t.is(chosen([...unfit, systemFolder]), 'system')

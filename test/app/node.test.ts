@@ -1,5 +1,4 @@
 import {spawnSync} from 'node:child_process'
-import {globSync, readFileSync} from 'node:fs'
 import test from 'ava'
 import manifest from '../../package.json' with {type: 'json'}
 import lock from '../../package-lock.json' with {type: 'json'}
@@ -19,11 +18,10 @@ test('a Node.js that cannot run TypeScript fails the compatibility check', (t) =
   t.is(spawnSync(process.execPath, ['--no-experimental-strip-types', 'bin/node-fits.js']).status, 1)
 })
 
-test('the program uses nothing that Node.js 24 lacks, apart from its polyfills', (t) => {
-  const newer =
-    /\bTemporal\.|Iterator\.concat|Uint8Array\.from(Base64|Hex)|\.(to|setFrom)(Base64|Hex)\(|\.withScope\(|\.textStream\(|\.addCIDRs?\(|\busing .*\.prepare\(/
-  t.deepEqual(
-    globSync('{src,migrations}/**/*.ts').filter((file) => newer.test(readFileSync(file, 'utf8'))),
-    [],
-  )
+test('a Node.js older than 26 fails the compatibility check', (t) => {
+  function checkAs(version: string) {
+    const disguise = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'})`
+    return spawnSync(process.execPath, ['--import', disguise, 'bin/node-fits.js']).status
+  }
+  t.deepEqual(['24.12.0', '25.9.0', '26.0.0', '27.1.0'].map(checkAs), [1, 1, 0, 0])
 })

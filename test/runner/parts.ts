@@ -14,7 +14,6 @@ export const testSuiteParts = [
   'galera',
   'package',
   'windows-clone',
-  'node-24',
 ] as const
 
 export type TestSuitePart = (typeof testSuiteParts)[number]

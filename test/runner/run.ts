@@ -2,7 +2,6 @@
 import {existsSync, mkdirSync, rmSync} from 'node:fs'
 import {resolve} from 'node:path'
 import {parseArgs} from 'node:util'
-import '#lib/polyfills.ts'
 import {loadPrebuiltExampleDatabase} from '../support/example/example-image.ts'
 import {findInstalledProgram} from '../support/system/installed.ts'
 import {type FileInPart, readFailedFiles} from './failed-files.ts'
@@ -24,7 +23,7 @@ const {values: options, positionals: names} = parseArgs({
   },
   allowPositionals: true,
 })
-// Uses the same Node.js version on every machine. `node-24.ts` tests the oldest supported version.
+// Uses the same Node.js version on every machine.
 process.env.MUKDA_NODE ??= 'bundled'
 // Coverage needs the compile cache off, because cached code has no branch counters.
 if (process.env.NODE_V8_COVERAGE) process.env.NODE_DISABLE_COMPILE_CACHE = '1'
@@ -207,7 +206,6 @@ function installations(): Promise<unknown> {
   const all: {part: TestSuitePart; what: string; isThere: unknown}[] = [
     {part: 'package', what: 'Git and a Unix', isThere: isUnix && findInstalledProgram('git')},
     {part: 'windows-clone', what: 'Git', isThere: findInstalledProgram('git')},
-    {part: 'node-24', what: 'micromamba and a Unix', isThere: isUnix && findInstalledProgram('micromamba')},
   ]
   const needs = all.map((each) => ({...each, file: `test/installations/${each.part}.ts`})).filter(isRequested)
   for (const {file, what, isThere} of needs)

@@ -23,7 +23,7 @@ unlessWindows('when Mukda exits during a conversion, LibreOffice is ended and th
     process.stdin.on('data', () => process.exit(0))
     await listMissingLibreOfficeComponents(${JSON.stringify(command)})`
   const TMPDIR = tempFolder(t)
-  const options = ['--import=./src/lib/polyfills.ts', '--input-type=module', '-e', converting]
+  const options = ['--input-type=module', '-e', converting]
   const mukda = spawn(process.execPath, options, {env: {...process.env, TMPDIR}, stdio: ['pipe', 'ignore', 'inherit']})
   t.teardown(() => void mukda.kill())
   const [connection] = await once(server, 'connection')

@@ -1,6 +1,5 @@
 // `npm run compare -- <commit> [<commit>]` reports how the HTTP responses of two versions of Mukda differ. The second
 // commit defaults to the working tree.
-import '#lib/polyfills.ts'
 import {execFileSync} from 'node:child_process'
 import {hash} from 'node:crypto'
 import * as fs from 'node:fs'

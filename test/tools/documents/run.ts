@@ -1,5 +1,4 @@
 // `npm run documents` writes a sample of every kind of document to a folder. See docs/developing/tests.md.
-import '../../../src/lib/polyfills.ts'
 import {mkdirSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import {parseArgs} from 'node:util'

@@ -1,5 +1,4 @@
 // `npm run simulate`: see docs/developing/tests.md.
-import '../../../src/lib/polyfills.ts'
 import {parseArgs} from 'node:util'
 import type {SimulationRun} from './play.ts'
 

@@ -20,7 +20,7 @@ function runQuery({text, values}: WorkerQuery): WorkerQueryResult | WorkerQueryF
   } catch (error) {
     return {failure: {...(error as object), message: (error as Error).message}}
   } finally {
-    // Node.js 24 cannot close a statement, so the call is optional.
+    // Node.js 26.0 cannot close a statement, so the call is optional.
     prepared?.[Symbol.dispose]?.()
   }
 }

@@ -47,7 +47,7 @@ export function createStatementCache(db: DatabaseSync, capacity = maxCharacters)
       if (characters <= capacity * 0.9) return
       statements.delete(text)
       characters -= text.length
-      // Node.js 24 cannot close a statement, and leaves it to the garbage collector.
+      // Node.js 26.0 cannot close a statement, and leaves it to the garbage collector.
       ;(prepared as Partial<Disposable>)[Symbol.dispose]?.()
     }
   }
