@@ -117,7 +117,7 @@ function splitAmongProcesses(files: FileInPart[]): FileInPart[][] {
 function together(title: string, files: FileInPart[], env: Record<string, string> = {}) {
   const jobs = splitAmongProcesses(files).map((share, at, {length}) => ({
     title: length > 1 ? `${title}, process ${at + 1} of ${length}` : title,
-    args: ['node_modules/ava/entrypoints/cli.mjs', 'test/runner/together.ts'],
+    args: ['node_modules/ava/entrypoints/cli.js', 'test/runner/together.ts'],
     files: share,
     env: {...common, ...env, TEST_FILES: share.map(({file}) => file).join(' ')},
   }))
