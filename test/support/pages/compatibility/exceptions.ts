@@ -24,7 +24,7 @@ export const compatibilityExceptions: CompatibilityException[] = [
     features: '.replaceSync Document.adoptedStyleSheets',
     reason: 'They serve `includeIndicatorCSS`, which our pages turn off.',
   },
-  {files: /^htmx/, features: '.changed .interval', reason: 'These are options of an htmx trigger.'},
+  {files: /^htmx/, features: '.changed .delay .interval', reason: 'These are options of an htmx trigger.'},
   {
     files: pdfjs,
     features: `.getOrInsert .getOrInsertComputed .intersection .toSpliced .transferToFixedLength .union Iterator
@@ -90,7 +90,8 @@ export const compatibilityExceptions: CompatibilityException[] = [
   {
     files: styles,
     features: `at-rules.counter-style at-rules.page properties.counter-set properties.size
-      properties.break-after.avoid properties.break-before.avoid`,
+      at-rules.page.bottom-center at-rules.page.bottom-left at-rules.page.bottom-left-corner at-rules.page.top-center
+      at-rules.page.top-right properties.break-after.avoid properties.break-before.avoid`,
     reason: 'They lay out printed pages. The print page tells people whose browser cannot, and offers the Word file.',
   },
   {
