@@ -110,12 +110,12 @@ test('a signed-in user gets the preview even when asking for JSON without the fo
 
 test('an import needs the permission of its form and a token that may write', async (t) => {
   const {client: hr} = await setUpTableImportOffice(t, 'hr-officer')
-  const {client: admin} = await setUpTableImportOffice(t, 'administrator')
   const lines = ['ชื่อหน่วยงาน,อยู่ภายใต้,กระทรวง,ประเภทหน่วยงาน', 'จังหวัดยโสธร,,กระทรวงมหาดไทย,province']
   const status = async (program: ApiClient, path = '/personnel/units/import') =>
     (await send(program, path, lines)).status
   t.is(await status(await createApiClient(hr)), 403)
   t.is(await status(await createApiClient(hr), '/personnel/imports'), 403)
+  const {client: admin} = await setUpTableImportOffice(t, 'administrator')
   t.is(await status(await createApiClient(admin, {access: 'read'})), 403)
   t.is(await status(await createApiClient(admin)), 200)
 })
