@@ -2,6 +2,7 @@
 // query to a page.
 import {type DefineAbilities, type Deps, type Module, rememberEnabledModules} from '#core'
 import {createAbilityBuilder} from '#services/accounts'
+import {listApprovalMatters} from '#services/approvals'
 
 /**
  * Creates the function that builds a user's ability. A disabled module grants no permissions, so its records appear
@@ -32,7 +33,7 @@ function withoutGrants({abilities, records = {}, ...module}: Module): Module {
   const onlyForbids: DefineAbilities = (define) => {
     for (const part of parts) part?.({...define, allow: () => {}})
     // The module's pending approval requests are blocked until the module is enabled again.
-    const papers = {matter: {$in: Object.keys(module.approvalKinds ?? {})}}
+    const papers = {matter: {$in: listApprovalMatters([module])}}
     define.forbid(['read', 'decide', 'follow', 'record'], 'DecisionStep', papers)
     define.forbid(['read', 'recall'], 'Decision', papers)
   }

@@ -5,7 +5,6 @@ import {isFormerOfficial} from '#services/accounts'
 import {readSetting} from '#services/settings'
 import {buildTaskQueue, collectAvailableTasks, listIncompleteSetupChecklists} from '#services/tasks'
 import {type Ctx, listNavEntries, show, translatorFor} from '#web'
-import {recordFromPaperForms} from './paper-forms.ts'
 import {buildHomeShortcuts} from './shortcuts.ts'
 import {cacheNavCounts} from './task-counts.ts'
 import {isInMenu, todayPage} from './today.page.ts'
@@ -16,7 +15,6 @@ export const home: Module = {
     under: [''],
     read: async () => (router, deps) => void router.get('/', (ctx) => showHome(ctx, deps)),
   },
-  paperForms: recordFromPaperForms,
   nav: [{label: 'layout.today', href: '/', group: 'work', order: 1, under: ['/line', '/new-year'], shows: () => true}],
 }
 

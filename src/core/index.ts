@@ -96,6 +96,9 @@ export {langs, readMessageAreas, type Translate, translator} from './i18n/transl
 export {
   type ActorAccessListLoader,
   type Deps,
+  type DocumentDeclaration,
+  type DocumentDeclarations,
+  listDeclaredDocuments,
   listEnabledModules,
   listEnabledModulesFromAbility,
   type Module,

@@ -38,6 +38,19 @@ export type ResolveScope = (
  */
 export type ActorAccessListLoader = (db: Reader, actor: Actor, day: Day) => Promise<ActorLinks>
 
+/**
+ * Everything that a module declares about one kind of document. Each service adds its part, next to the code that uses
+ * it. A part that needs code is a loader, so that the start of the program does not load that code.
+ */
+// biome-ignore lint/suspicious/noEmptyInterface: the services add the properties
+export interface DocumentDeclaration {}
+
+/**
+ * A module's documents by name. The name is stored: it is the `matter` of the document's approval requests, or else the
+ * name of its template or editable text. Only a document with none of these can be renamed.
+ */
+export type DocumentDeclarations = Record<string, DocumentDeclaration>
+
 export interface Module {
   name: string
   abilities?: DefineAbilities
@@ -49,6 +62,7 @@ export interface Module {
   ties?: ActorAccessListLoader
   /** The module's record types, keyed by permission subject. */
   records?: Record<string, RecordKind>
+  documents?: DocumentDeclarations
   /** The module's event listeners. Use the function form if they need `Deps` as well as their transaction. */
   listeners?: Listener[] | ((deps: Deps) => Listener[])
   /** Called before the program begins to serve, with the database ready. */
@@ -70,6 +84,10 @@ export const listEnabledModules = ({modules}: Pick<Deps, 'modules'>, {ability}: 
 /** Lists the modules that were enabled when an ability was built, for code that has no `Deps`. */
 export const listEnabledModulesFromAbility = (ability: Ability): Module[] =>
   listEnabledModules({modules: []}, {ability})
+
+/** Lists the documents that the modules declare, each with its name. */
+export const listDeclaredDocuments = (modules: readonly Module[]): (DocumentDeclaration & {name: string})[] =>
+  modules.flatMap(({documents = {}}) => Object.entries(documents).map(([name, parts]) => ({name, ...parts})))
 
 const cachedKinds = createObjectCache<readonly Module[], Map<string, RecordKind>>(1)
 

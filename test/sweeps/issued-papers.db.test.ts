@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import * as fc from 'fast-check'
 import type {Deps} from '#core'
+import {loadDocumentTemplates} from '#services/documents/template.ts'
 import {type Client, serve} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
@@ -79,9 +80,9 @@ const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? html
 /** Lists one issued document of each type in the example province. */
 async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string; address: string; client: Client}[]> {
   const nobody = await serve(t, deps)
-  const forms = await Promise.all(deps.modules.flatMap(({issuedDocuments: sends}) => (sends ? [sends()] : [])))
+  const forms = await loadDocumentTemplates(deps)
   t.deepEqual(
-    forms.flatMap((some) => some.map(({name}) => name)).sort(),
+    forms.map(({name}) => name).sort(),
     [
       ...['audit-new-days', 'impairment-disclosure', 'risk-assessment', 'follow-up-report', 'follow-up-period-report'],
       ...Object.keys(places),

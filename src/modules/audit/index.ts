@@ -18,31 +18,26 @@ import {loadAuditBriefingItems} from './briefing.store.ts'
 import {loadAuditCalendarEntries} from './calendar.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {auditOverviewCards} from './cards.ts'
+import {documents} from './documents.ts'
 import {auditUnitRuleSubject} from './facts.ts'
 import {engagementAbilities} from './fieldwork/engagement/abilities.ts'
 import {engagementRuleSubject} from './fieldwork/engagement/engagement.rule-subject.ts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
 import {createPopulationImportHandler} from './fieldwork/paper/sample.actions.ts'
 import {dueDateListener} from './fieldwork/programme/due-days.listener.ts'
-import {engagementReportApprovalKey} from './fieldwork/report/report.ts'
 import {teamAbilities} from './fieldwork/team/team.abilities.ts'
 import {firstSteps} from './first-steps.ts'
-import {annualReportApprovalKey} from './follow-up/annual-report/annual-report.ts'
 import {auditResultsLivePage} from './follow-up/annual-report/live.ts'
 import {agencyAuditsPath} from './follow-up/auditee/notice.ts'
 import {findingsSheet} from './follow-up/finding/board/board.sheet.ts'
 import {exportFindingsJob} from './follow-up/finding/board/board.ts'
-import {findingEditionApprovalKey} from './follow-up/finding/edition/edition.ts'
 import {findingAgendaProposals} from './follow-up/finding/offer/offer.ts'
 import {findingRuleSubject} from './follow-up/finding/rule-subject/rule-subject.ts'
 import {loadTortAccessLists, tortAccessListener} from './follow-up/tort/tort.ties.ts'
 import {buildFindingsImport} from './from-paper/finding-import.actions.ts'
 import {buildPlanItemsImport} from './from-paper/plan-import.actions.ts'
 import {panels} from './panels.ts'
-import {charterApprovalKindName} from './planning/charter/audit-charter.ts'
 import {charterRuleSubject} from './planning/charter/charter.rule-subject.ts'
-import {longTermPlanApprovalKindName} from './planning/long-term-plan/long-term-audit-plan.ts'
-import {annualPlanApprovalKindName} from './planning/plan/annual-audit-plan.ts'
 import {buildUniverseImport} from './planning/universe/universe-import.actions.ts'
 import {records} from './records.ts'
 import {earliestAuditDatesSource} from './records-begin.store.ts'
@@ -99,62 +94,16 @@ export const audit: Module = {
   recordWarnings: async (...args) => (await import('./record-warnings.ts')).recordWarnings(...args),
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
-  delegableDocuments: {matter: 'audit-letters', label: 'audit.delegableDocuments'},
-  issuedDocuments: async () => [
-    (await import('./planning/charter/audit-charter.paper.ts')).charterMemoTemplate,
-    (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermPlanMemoTemplate,
-    (await import('./planning/plan/annual-audit-plan.paper.ts')).annualPlanMemoTemplate,
-    (await import('./fieldwork/engagement/notice.page.ts')).auditNoticeLetter,
-    (await import('./fieldwork/engagement/reschedule-letter.paper.ts')).rescheduleLetter(),
-    (await import('./fieldwork/team/disclosure.paper.ts')).disclosureMemo,
-    (await import('./planning/risk/risk-assessment.paper.ts')).riskAssessmentMemoTemplate,
-    (await import('./follow-up/finding/follow-up-report/follow-up-report.memo.ts')).engagementFollowUpMemo,
-    (await import('./follow-up/finding/follow-up-report/follow-up-report.memo.ts')).periodFollowUpMemo(),
-    (await import('./follow-up/finding/urgent/urgent.paper.ts')).urgentLetterTemplate,
-    (await import('./follow-up/finding/edition/edition.paper.ts')).archivedEditionLetter,
-    (await import('./fieldwork/report/draft-letter.page.ts')).draftReportLetter,
-    (await import('./fieldwork/report/covering-letter.paper.ts')).coveringLetter,
-    (await import('./fieldwork/report/report.paper.ts')).engagementReportMemo,
-    (await import('./follow-up/annual-report/annual-report.paper.ts')).annualReportMemoTemplate,
-  ],
+  documents,
+  lateActs: {
+    'engagement-notified': {label: 'engagement.state.notified', subject: 'Engagement'},
+    'engagement-draft-report': {label: 'auditPaper.act.fieldworkEnded', subject: 'Engagement'},
+    'engagement-final-report': {label: 'auditPaper.act.submitted', subject: 'Engagement'},
+    'finding-issued': {label: 'auditPaper.act.issued', subject: 'Finding'},
+    'finding-followed-up': {label: 'followUp.kind.followed-up', subject: 'Finding'},
+  },
   dispatches: {
     Engagement: async () => (await import('./fieldwork/report/distribution.mail.ts')).auditDocumentEmailSource,
-  },
-  approvalKinds: {
-    [annualPlanApprovalKindName]: async () =>
-      (await import('./planning/plan/annual-audit-plan.paper.ts')).annualPlanApprovalKind,
-    [longTermPlanApprovalKindName]: async () =>
-      (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermPlanApprovalKind,
-    [charterApprovalKindName]: async () => (await import('./planning/charter/audit-charter.paper.ts')).charterApproval,
-    [findingEditionApprovalKey]: async () =>
-      (await import('./follow-up/finding/edition/edition.paper.ts')).findingEditionApproval,
-    [engagementReportApprovalKey]: async () =>
-      (await import('./fieldwork/report/report.paper.ts')).engagementReportApproval,
-    [annualReportApprovalKey]: async () =>
-      (await import('./follow-up/annual-report/annual-report.paper.ts')).annualReportApproval,
-  },
-  paperActs: {
-    'agency-answered': async () => (await import('./from-paper/letter.actions.ts')).agencyResponseOnPaperHandler,
-    'agency-progressed': async () => (await import('./from-paper/letter.actions.ts')).agencyProgressOnPaperHandler,
-    'fieldwork-begun': async () => (await import('./from-paper/engagement.actions.ts')).fieldworkStartOnPaperHandler,
-    'engagement-notified': async () => ({label: 'engagement.state.notified', subject: 'Engagement'}),
-    'engagement-programme-approved': async () =>
-      (await import('./from-paper/signer.actions.ts')).programmeApprovalOnPaperHandler,
-    'audit-ordered': async () => (await import('./from-paper/signer.actions.ts')).auditOrderOnPaperHandler,
-    'engagement-draft-report': async () => ({label: 'auditPaper.act.fieldworkEnded', subject: 'Engagement'}),
-    'engagement-final-report': async () => ({label: 'auditPaper.act.submitted', subject: 'Engagement'}),
-    'audit-report-noted': async () => (await import('./from-paper/report.actions.ts')).auditReportOnPaperHandler,
-    'annual-report-noted': async () =>
-      (await import('./from-paper/annual-report.actions.ts')).annualReportNotedOnPaperHandler,
-    'finding-issued': async () => ({label: 'auditPaper.act.issued', subject: 'Finding'}),
-    'finding-followed-up': async () => ({label: 'followUp.kind.followed-up', subject: 'Finding'}),
-    [`${annualPlanApprovalKindName}-approved`]: async () =>
-      (await import('./from-paper/plan.actions.ts')).annualPlanApprovalOnPaperHandler,
-    'risks-assessed': async () => (await import('./from-paper/plan.actions.ts')).riskAssessmentOnPaperHandler,
-    [`${charterApprovalKindName}-approved`]: async () =>
-      (await import('./from-paper/approval.actions.ts')).charterApprovedOnPaperHandler,
-    [`${longTermPlanApprovalKindName}-approved`]: async () =>
-      (await import('./from-paper/approval.actions.ts')).longTermPlanApprovedOnPaperHandler,
   },
   records,
   imports: {

@@ -21,6 +21,7 @@ import {committees} from './committee/committee.store.ts'
 import {committeesPath, memberAccessSyncJobName} from './committee/committee.ts'
 import {duplicateSeatListener} from './committee/duplicate-seats.actions.ts'
 import {seatAccessListener, syncAllSeatAccess} from './committee/member-access.actions.ts'
+import {documents} from './documents.ts'
 import {firstSteps} from './first-steps.ts'
 import {createFollowUpListener} from './follow-up/follow-up.listener.ts'
 import {buildMembersImport} from './from-paper/member-import.actions.ts'
@@ -101,11 +102,8 @@ export const committee: Module = {
     ...oversightRecords,
     ...assignmentRecords,
   },
-  paperActs: {
-    'meeting-held': async () => (await import('./from-paper/past-meeting.actions.ts')).meetingOnPaperHandler,
-    'resolution-taken': async () => ({label: 'event.committee.resolution.taken', subject: resolutionSubject}),
-    'resolution-answered': async () => (await import('./register/register.actions.ts')).resolutionAnswerOnPaperHandler,
-  },
+  documents,
+  lateActs: {'resolution-taken': {label: 'event.committee.resolution.taken', subject: resolutionSubject}},
   imports: {
     'committee-members': buildMembersImport,
     'committee-resolutions': buildResolutionsImport,
@@ -137,13 +135,6 @@ export const committee: Module = {
     createPartyListener(deps),
     recusalListener,
     {hears: ['Order'], listen: handleOrderSecrecyEvents},
-  ],
-  delegableDocuments: {matter: 'committee-letters', label: 'resolutionLetter.many'},
-  issuedDocuments: async () => [
-    (await import('./meeting/agenda.paper.ts')).agendaTemplate,
-    (await import('./meeting/invitation.paper.ts')).invitationTemplate,
-    (await import('./resolution/resolution-letter.page.ts')).resolutionLetterTemplate,
-    (await import('./oversight/letter.paper.ts')).oversightLetterTemplate,
   ],
   dispatches: {
     [meetingSubject]: async () => (await import('./meeting/meeting.mail.ts')).meetingEmailSource,

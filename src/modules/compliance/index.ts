@@ -10,7 +10,7 @@ import {abilities, exportResultsJob} from './abilities.ts'
 import {compliancePaths} from './addresses.ts'
 import {listLegalDeadlineEntries} from './calendar.ts'
 import {complianceOverviewCards} from './cards.ts'
-import {ruleChangeApprovalKey, ruleChangeImpactJobName} from './change/change.ts'
+import {ruleChangeImpactJobName} from './change/change.ts'
 import {
   createRuleCacheInvalidator,
   refreshStaleRuleChangesMiddleware,
@@ -20,7 +20,6 @@ import {hasRoleBeyondSingleRecord} from './compliance-roles.ts'
 import {ruleDeadlines} from './deadline/deadline.tasks.ts'
 import {beforeRecordsTasks} from './follow-up/before-records.tasks.ts'
 import {canListExceptions, loadRuleExceptionTasks} from './follow-up/exception-list.ts'
-import {ruleExceptionApprovalKindName} from './follow-up/follow-up.ts'
 import {followUpMergeListener, resultFollowUpRecordKinds} from './follow-up/index.ts'
 import {forecastJob} from './forecast/forecast.ts'
 import {
@@ -43,7 +42,6 @@ import {records} from './records.ts'
 import {assignedResultTasks, undatedBreachTasks} from './result.tasks.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
-import {statementDocumentType} from './statement/edition.ts'
 import {filterVisibleComplianceWarnings, recordWarnings} from './warnings.ts'
 
 export {
@@ -146,15 +144,18 @@ export const compliance: Module = {
     [ruleChangeImpactJobName]: runRuleChangeImpactJob,
     [exportResultsJob]: createExportJob(resultsSheet),
   },
-  approvalKinds: {
-    [ruleChangeApprovalKey]: async () => (await import('./change/change.paper.ts')).ruleChangeApproval,
-    [ruleExceptionApprovalKindName]: async () => (await import('./follow-up/exception.paper.ts')).exceptionApproval,
-    [statementDocumentType]: async () => (await import('./statement/statement.paper.ts')).statementApproval,
-  },
-  issuedDocuments: async () => [(await import('./statement/statement.paper.ts')).statementDocument],
-  paperActs: {
-    [ruleExceptionApprovalKindName]: async () =>
-      (await import('./follow-up/exception.actions.ts')).ruleExceptionOnPaperHandler,
+  documents: {
+    'rule-change': {approval: async () => (await import('./change/change.paper.ts')).ruleChangeApproval},
+    'rule-exception': {
+      approval: async () => (await import('./follow-up/exception.paper.ts')).exceptionApproval,
+      paper: {
+        'rule-exception': async () => (await import('./follow-up/exception.actions.ts')).ruleExceptionOnPaperHandler,
+      },
+    },
+    'compliance-statement': {
+      approval: async () => (await import('./statement/statement.paper.ts')).statementApproval,
+      template: async () => (await import('./statement/statement.paper.ts')).statementDocument,
+    },
   },
   listeners: (deps) => [
     createComplianceRecheckListener(deps.modules),

@@ -32,7 +32,8 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
   const found = (await currentResults(check, isUnfiltered ? queries.map(withoutFilter) : queries)).filter(isWarning)
   const rows = found.filter(
     (row) =>
-      (row.outcome === 'breached' || isForProposer) && !awaitsOnlySignature(rebuildEvaluationFromResult(row), matter),
+      (row.outcome === 'breached' || isForProposer) &&
+      !awaitsOnlySignature(deps.modules, rebuildEvaluationFromResult(row), matter),
   )
   const reading = buildResultViewContext(deps, caller.ability, lang)
   const {t} = reading

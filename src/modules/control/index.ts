@@ -6,7 +6,8 @@ import {audienceWithPermission, combineTaskAudiences, defineDeadlineSource, defi
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {controlDutyAutoCompletionRules} from './completions.ts'
-import {assessmentSubject, controlApprovalTypes, controlPath, reportSubject} from './control.ts'
+import {assessmentSubject, controlPath, reportSubject} from './control.ts'
+import {documents} from './documents.ts'
 import {controlDisclosurePages} from './live.ts'
 import {riskPlanBriefing} from './plan/briefing.ts'
 import {riskPlans} from './plan/plan.store.ts'
@@ -50,23 +51,5 @@ export const control: Module = {
   },
   livePages: controlDisclosurePages,
   completions: controlDutyAutoCompletionRules,
-  approvalKinds: {
-    [controlApprovalTypes.certificate]: async () =>
-      (await import('./report/report.paper.ts')).controlCertificateApprovalKind,
-    [controlApprovalTypes.plan]: async () => (await import('./plan/plan.paper.ts')).riskPlanApprovalKinds.plan,
-    [controlApprovalTypes.results]: async () => (await import('./plan/plan.paper.ts')).riskPlanApprovalKinds.results,
-  },
-  paperActs: {
-    'control-assessment-sent': async () =>
-      (await import('./assessment/assessment.actions.ts')).assessmentSubmissionOnPaperHandler,
-    'control-report-signed': async () =>
-      (await import('./report/signed-on-paper.actions.ts')).controlReportOnPaperHandler,
-    'risk-plan-approved': async () => (await import('./plan/plan.actions.ts')).riskPlanApprovalOnPaperHandler,
-    'risk-results-reported': async () => (await import('./plan/plan.actions.ts')).riskResultsOnPaperHandler,
-  },
-  issuedDocuments: async () => [
-    (await import('./assessment/assessment.paper.ts')).controlAssessmentTemplate,
-    ...Object.values((await import('./report/report.paper.ts')).controlReportPrintTemplates),
-    ...Object.values((await import('./plan/plan.paper.ts')).riskPlanPrintTemplates),
-  ],
+  documents,
 }

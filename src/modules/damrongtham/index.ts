@@ -14,6 +14,7 @@ import {disputeRecordKinds} from './consumer/consumer.store.ts'
 import {disputeSubject} from './consumer/consumer.ts'
 import {counterDeadlines, undatedCounterTasks} from './counter/tasks.ts'
 import {centreOverviewCards} from './desk/cards.ts'
+import {documents} from './documents.ts'
 import {
   agendaRemovalOnHandoverListener,
   forbidHandedOverAgendaItems,
@@ -22,7 +23,6 @@ import {
 } from './field/committee-offer.ts'
 import {visitRecords} from './field/visit.store.ts'
 import {createDocketToMatterListener} from './handover/listener.ts'
-import {centreDelegableDocuments} from './letters/delegable.ts'
 import * as link from './link/index.ts'
 import {referralAnswerDeadlines, referralTasks} from './link/tasks.ts'
 import {matterRecords} from './matter/matter.store.ts'
@@ -93,11 +93,11 @@ export const damrongtham: Module = {
     outside: buildExternalMattersImport,
     'open-matters': buildOpenMattersImport,
   },
-  paperActs: {
-    'matter-received': async () => ({label: 'matter.field.receivedOn', subject: matterSubject}),
-    'petitioner-told': async () => ({label: 'matter.field.toldOn', subject: matterSubject}),
-    'link-answered': async () => ({label: 'link.field.reportedOn', subject: link.referralSubject}),
-    'link-sent': async () => (await import('./link/from-paper.actions.ts')).referralSentOnPaperHandler,
+  documents,
+  lateActs: {
+    'matter-received': {label: 'matter.field.receivedOn', subject: matterSubject},
+    'petitioner-told': {label: 'matter.field.toldOn', subject: matterSubject},
+    'link-answered': {label: 'link.field.reportedOn', subject: link.referralSubject},
   },
   panels: async (deps, caller, of, lang) =>
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
@@ -165,18 +165,5 @@ export const damrongtham: Module = {
     'damrongtham.renew-keys': rebuildPetitionerBlindIndexes,
     'damrongtham.bar-stored': backfillMatterAccessBars,
   },
-  approvalKinds: link.referralApprovals,
   dispatches: link.referralMailSourceLoaders,
-  delegableDocuments: centreDelegableDocuments,
-  issuedDocuments: async () => [
-    ...Object.values((await import('./consumer/consumer.papers.ts')).disputeTemplates),
-    ...Object.values((await import('./permission/permission.papers.ts')).permitTemplates),
-    await link.loadReferralLetterTemplate(),
-    await link.loadReferralReminderTemplate(),
-    ...Object.values((await import('./report/report.paper.ts')).centreReportTemplates),
-    {
-      ...(await import('./notification/letter.ts')).petitionerLetterTemplate,
-      recordNumber: (await import('./notification/notification.actions.ts')).recordPetitionerLetterNumber,
-    },
-  ],
 }

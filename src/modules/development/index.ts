@@ -7,14 +7,8 @@ import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#s
 import {courseParticipants, courses} from './course/course.ts'
 import {decorationProposals, decorationsNav} from './decoration/decoration.ts'
 import {buildDecorationsImport} from './decoration/import.actions.ts'
-import {
-  decorationListDocumentType,
-  developmentApprovalOnPaperKey,
-  developmentDocumentSubject,
-  developmentDocuments,
-  developmentDocumentTypes,
-  developmentPlanDocumentType,
-} from './document/document.ts'
+import {developmentDocumentSubject, developmentDocuments} from './document/document.ts'
+import {documents} from './documents.ts'
 import {developmentPanels} from './panels.ts'
 import {syncPlanSuperiors} from './plan/plan.actions.ts'
 import {individualPlans, syncSuperiorsJob} from './plan/plan.ts'
@@ -45,19 +39,7 @@ export const development: Module = {
     },
     decorationsNav,
   ],
-  paperActs: {
-    'individual-plan-signed': async () => ({label: 'individualPlan.signedAct', subject: 'IndividualPlan'}),
-    [developmentApprovalOnPaperKey]: async () =>
-      (await import('./document/document.actions.ts')).developmentApprovalOnPaperHandler,
-  },
-  approvalKinds: {
-    [developmentPlanDocumentType]: async () =>
-      (await import('./document/document.approval.ts')).developmentApprovalKinds[developmentPlanDocumentType],
-    [decorationListDocumentType]: async () =>
-      (await import('./document/document.approval.ts')).developmentApprovalKinds[decorationListDocumentType],
-  },
-  issuedDocuments: async () =>
-    developmentDocumentTypes.map((await import('./document/document.paper.ts')).developmentDocumentTemplate),
+  documents,
   imports: {decorations: buildDecorationsImport},
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   calendar: {deadline: defaultDeadlineLabel},

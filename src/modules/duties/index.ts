@@ -4,11 +4,12 @@
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {allUsersAudience, audienceWithPermission, defineDeadlineSource, defineTaskSource} from '#services/tasks'
+import {documents} from './documents.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsAutoCompletionRules} from './ethics/completions.ts'
 import {ethicsRecords, ethicsRecordsStartDateSource} from './ethics/ethics.store.ts'
-import {conductBreachSubject, ethicsPath} from './ethics/ethics.ts'
+import {ethicsPath} from './ethics/ethics.ts'
 import {conductBreachPanel, ethicsAdviceTasks} from './ethics/panels-and-tasks.ts'
 import {buildEthicsCodeLivePage, buildEthicsReport} from './ethics/report.ts'
 import {listAutoCompletionRules} from './item/completion.ts'
@@ -17,7 +18,6 @@ import {buildChecklistImport} from './list/list.actions.ts'
 import {yearlyDutyRuleSubjects} from './office-year.ts'
 import {openness} from './openness/index.ts'
 import {pmqaScorePage} from './pmqa/pmqa.paper.ts'
-import {pmqaDocumentType} from './pmqa/pmqa.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
 import {dutyItemDeadlines} from './tasks.ts'
 
@@ -93,23 +93,5 @@ export const duties: Module = {
     duty: async () => (await import('./disposal/years.store.ts')).disposableDutyYears,
     advice: async () => (await import('./disposal/questions.store.ts')).disposableEthicsQuestions,
   },
-  paperActs: {
-    'pmqa-approved': async () => (await import('./pmqa/assessment.actions.ts')).pmqaApprovalOnPaperHandler,
-    'ethics-plan-approved': async () =>
-      (await import('./ethics/document.actions.ts')).buildEthicsApprovalOnPaperHandler('plan'),
-    'ethics-report-approved': async () =>
-      (await import('./ethics/document.actions.ts')).buildEthicsApprovalOnPaperHandler('report'),
-    'misconduct-ordered': async () => ({label: 'misconduct.one', subject: conductBreachSubject}),
-  },
-  approvalKinds: {
-    'ethics-plan': async () => (await import('./ethics/document.approval.ts')).ethicsApprovals.plan,
-    'ethics-report': async () => (await import('./ethics/document.approval.ts')).ethicsApprovals.report,
-    [pmqaDocumentType]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval,
-  },
-  issuedDocuments: async () => [
-    ...Object.values((await import('./ethics/document.paper.ts')).ethicsTemplates),
-    (await import('./pmqa/pmqa.paper.ts')).pmqaDocument,
-    (await import('./evidence/live.ts')).dutyEvidenceTemplate,
-    (await import('./year/year.paper.ts')).dutyYearTemplate,
-  ],
+  documents,
 }

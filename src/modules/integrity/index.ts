@@ -10,19 +10,14 @@ import {docketDeadlines, undatedDocketTasks} from './clock/tasks.ts'
 import {findComplainantByReceiptHash, listIdentityRevealReviewTasks} from './complainant/complainant.store.ts'
 import {canAccessSomeDocket} from './docket/access.store.ts'
 import {docketRecords, hasUnmanagedOrWithdrawnDockets} from './docket/docket.store.ts'
-import {
-  complaintsPath,
-  disciplineDocumentType,
-  docketLettersMatter,
-  docketStepSubject,
-  docketSubject,
-} from './docket/docket.ts'
+import {complaintsPath, docketSubject} from './docket/docket.ts'
 import {accountConfirmationTasks, custodianTasks} from './docket/people/people.tasks.ts'
 import {docketReadersHealthCheck} from './docket/readers.store.ts'
 import {canListDockets} from './docket/tabs.ts'
 import {refreshAllDocketAccess, syncDocketAccess} from './docket/watch/watch.ts'
+import {documents} from './documents.ts'
 import {giftPolicies, gifts} from './gift/gift.store.ts'
-import {giftPolicyDocumentType, giftSubject, giftsPath} from './gift/gift.ts'
+import {giftSubject, giftsPath} from './gift/gift.ts'
 import {giftPolicyLivePage, giftStatisticsLivePage} from './gift/live.ts'
 import {giftsRuleSubject} from './gift/rule-subject.ts'
 import {giftDeadlines, undatedGiftTasks} from './gift/tasks.ts'
@@ -155,17 +150,8 @@ export const integrity: Module = {
     'complaint-channel': complaintChannelsPage,
     'complaint-statistics': withUnrecordedPeriodNote(complaintRecordsStartDateSource, complaintStatisticsPage),
   },
-  approvalKinds: {
-    [disciplineDocumentType]: async () => (await import('./step/proposal.ts')).docketStepApproval,
-    [giftPolicyDocumentType]: async () => (await import('./gift/policy.paper.ts')).giftPolicyApproval,
-  },
-  paperActs: {
-    'gift-reported': async () => (await import('./gift/gift.actions.ts')).giftReportOnPaperHandler,
-    'gift-ruled': async () => (await import('./gift/gift.actions.ts')).giftRulingOnPaperHandler,
-    'gift-policy-declared': async () => (await import('./gift/gift.actions.ts')).giftPolicyOnPaperHandler,
-    'docket-received': async () => ({label: 'docket.state.received', subject: docketSubject}),
-    'docket-step': async () => ({label: 'docket.stepRecord', subject: docketStepSubject}),
-  },
+  documents,
+  lateActs: {'docket-received': {label: 'docket.state.received', subject: docketSubject}},
   disposables: {
     docket: async () => (await import('./disposal/disposable.store.ts')).disposableDockets,
     gift: async () => (await import('./gift/disposable.store.ts')).disposableGifts,
@@ -176,14 +162,4 @@ export const integrity: Module = {
     if (of.subject === 'Official') return interestsPanel(deps, caller, of, lang)
     return of.subject === 'AgendaItem' ? caseBundlePanels(deps, caller, of, lang) : []
   },
-  editableDocuments: async () => [
-    (await import('./step/step-author.ts')).editableCoveringMemo,
-    (await import('./gift/gift.paper.ts')).editableGiftReport,
-  ],
-  delegableDocuments: {matter: docketLettersMatter, label: 'docket.delegableDocuments'},
-  issuedDocuments: async () => [
-    (await import('./step/issued-paper.ts')).issuedStepDocumentTemplate,
-    (await import('./gift/policy.paper.ts')).giftPolicyTemplate,
-    (await import('./gift/gift.paper.ts')).giftMemorandum,
-  ],
 }

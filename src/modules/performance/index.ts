@@ -10,12 +10,7 @@ import {agreementDeadlines, reportDeadlines} from './agreement/agreement.deadlin
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
 import {agreementTasks} from './agreement/agreement.tasks.ts'
-import {
-  agreementChangeOnPaperKey,
-  agreementDocumentType,
-  agreementSubject,
-  agreementsPath,
-} from './agreement/agreement.ts'
+import {agreementSubject, agreementsPath} from './agreement/agreement.ts'
 import {agreementAgendaProposalKind} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
 import {listAppraisalCalendarEntries} from './appraisal/appraisal.calendar.ts'
@@ -31,15 +26,16 @@ import {appraisalScoresSheet} from './calibration/scores/index.ts'
 import {scoreDistributionSheet} from './calibration/spread/index.ts'
 import {pendingAppraisalsSheet} from './calibration/waiting/index.ts'
 import {closingTasks} from './closing/closing.tasks.ts'
-import {agreementClosingApprovalKindName, agreementClosingOnPaperKind, agreementClosings} from './closing/closing.ts'
+import {agreementClosings} from './closing/closing.ts'
 import {agreementBriefingItems} from './dashboard/briefing.ts'
 import {agreementOverviewCards} from './dashboard/dashboard.page.ts'
+import {documents} from './documents.ts'
 import {createAgreementImportHandler} from './import/agreement-import.actions.ts'
 import {indicatorsPath} from './indicator/result.ts'
 import {createAgreementArchiveListener} from './paper/agreement-archive.ts'
 import {completeFullyReleasedRounds, createAppraisalScoreImportHandler} from './paper-scores/paper-scores.actions.ts'
 import {loadLateAnnouncementWarnings} from './round/announcement-warnings.ts'
-import {appraisalRoundApprovalKindName, appraisalsPath, roundSubject} from './round/round.ts'
+import {appraisalsPath, roundSubject} from './round/round.ts'
 
 export {getServingOfficialId, hasLeftService} from './actor-links.store.ts'
 export {
@@ -95,25 +91,7 @@ export const performance: Module = {
   },
   recordWarnings: loadLateAnnouncementWarnings,
   filedResults: async () => (await import('./appraisal/filed-result.actions.ts')).appraisalFileEntrySyncHandlers,
-  approvalKinds: {
-    [agreementDocumentType]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
-    [agreementClosingApprovalKindName]: async () =>
-      (await import('./closing/closing.paper.ts')).agreementClosingApprovalKind,
-    [appraisalRoundApprovalKindName]: async () => (await import('./round/round.paper.ts')).roundApproval,
-  },
-  paperActs: {
-    'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementOnPaperHandler,
-    [agreementChangeOnPaperKey]: async () =>
-      (await import('./agreement/change-from-paper.actions.ts')).agreementChangeOnPaperHandler,
-    [agreementClosingOnPaperKind]: async () =>
-      (await import('./closing/closing.actions.ts')).agreementClosingOnPaperHandler,
-    'agreement-made': async () => ({label: 'agreement.fromPaper.madeAct', subject: 'Agreement'}),
-    'appraisal-reviewed': async () => ({label: 'appraisal.reviewedAct', subject: 'Appraisal'}),
-    'agreement-reported': async () => (await import('./report/report.actions.ts')).agreementReportOnPaperHandler,
-    'appraisal-announced': async () => (await import('./round/round.actions.ts')).roundAnnouncementOnPaperHandler,
-    'appraisal-scores': async () =>
-      (await import('./paper-scores/paper-scores.actions.ts')).appraisalScoresOnPaperHandler,
-  },
+  documents,
   records: {...agreementRecords, ...agreementClosings.record, ...appraisalRecords},
   imports: {
     agreement: createAgreementImportHandler,
@@ -150,13 +128,6 @@ export const performance: Module = {
     [exportScoresJob]: createExportJob(appraisalScoresSheet),
     [exportScoreDistributionJob]: createExportJob(scoreDistributionSheet),
   },
-  delegableDocuments: {matter: 'performance-documents', label: 'appraisalRound.delegableDocuments'},
-  issuedDocuments: async () => [
-    (await import('./paper/agreement.paper.ts')).agreementDocumentTemplate,
-    (await import('./paper/report.paper.ts')).agreementReportTemplate,
-    (await import('./round/announcement.paper.ts')).roundAnnouncementTemplate,
-    (await import('./calibration/honours/index.ts')).honoursAnnouncementTemplate,
-  ],
   listeners: (deps) => [
     {hears: ['FormerFile'], listen: completeFullyReleasedRounds},
     {hears: [agreementSubject], listen: createAgreementArchiveListener(deps)},

@@ -8,6 +8,7 @@ import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
 import {certificateAbilities, certificateRecord} from './certificate/certificate.record.ts'
 import {loadOwnDeparture, ownDepartureAbilities} from './departure/own-departure.ts'
+import {documents} from './documents.ts'
 import {mergedOrVoidedFiles} from './duplicate/former-file.ts'
 import {personnelEntryRecordKinds} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
@@ -41,7 +42,7 @@ import {createOrderAnnexImportHandler} from './order/annex/annex.actions.ts'
 import {orderAgendaProposalKind} from './order/draft/draft.offer.ts'
 import {applyOrders} from './order/effect/effect.actions.ts'
 import {orderAbilities, orderRecords} from './order/order.record.ts'
-import {applyOrdersJob, orderApprovalKindName} from './order/order.ts'
+import {applyOrdersJob} from './order/order.ts'
 import {appointmentRuleSubject, resignationRuleSubject} from './order/rule-subject/rule-subject.ts'
 import {correctionRequestRecord} from './owner/correction-request.record.ts'
 import {positions} from './position/position.store.ts'
@@ -281,22 +282,7 @@ export const personnel: Module = {
     'leave-totals': createLeaveTotalsImportHandler,
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject, leaveRuleSubject],
-  delegableDocuments: {matter: 'personnel-documents', label: 'personnel.delegableDocuments'},
-  issuedDocuments: async () => [
-    (await import('./order/paper/paper.page.ts')).orderDocumentTemplate,
-    (await import('./certificate/certificate.paper.ts')).certificateTemplate(),
-  ],
-  editableDocuments: async () => [
-    (await import('./retirement/notice.paper.ts')).editableRetirementNotice,
-    (await import('./handover/handover.wording.ts')).editableHandoverMemo,
-  ],
-  approvalKinds: {
-    [orderApprovalKindName]: async () => (await import('./order/paper/paper.proposal.ts')).orderApprovalKind,
-  },
-  paperActs: {
-    'order-signed': async () => (await import('./order/signer.actions.ts')).orderSignatureOnPaperHandler,
-    'leave-decided': async () => ({label: 'leave.signed.act', subject: 'OfficialLeave'}),
-  },
+  documents,
   officeHolders: listOfficeHoldersFromRegister,
   departedOfficials: listPermanentlyDepartedIds,
   livePages: {

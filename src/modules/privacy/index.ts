@@ -8,8 +8,9 @@ import {audienceWithPermission, defineDeadlineSource, defineTaskSource} from '#s
 import {processingActivities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
+import {documents} from './documents.ts'
 import {processingActivitiesReport, yearlyPrivacyReport} from './live.store.ts'
-import {privacyDelegableDocuments, privacyPath} from './privacy.ts'
+import {privacyPath} from './privacy.ts'
 import {privacyRecordsStartDateSource} from './records-begin.store.ts'
 import {dataRequests} from './request/request.store.ts'
 import {ownDataRequestLinks} from './request/request.ts'
@@ -50,16 +51,5 @@ export const privacy: Module = {
     'processing-record': processingActivitiesReport,
     'privacy-report': withUnrecordedPeriodNote(privacyRecordsStartDateSource, yearlyPrivacyReport),
   },
-  delegableDocuments: privacyDelegableDocuments,
-  async issuedDocuments() {
-    const {breachNoticeTemplate, breachSupplementDraftTemplate, dataSubjectNotificationTemplate} = await import(
-      './breach/breach.papers.ts'
-    )
-    return [
-      (await import('./request/request.paper.ts')).dataRequestAnswerLetterTemplate,
-      breachNoticeTemplate,
-      breachSupplementDraftTemplate,
-      dataSubjectNotificationTemplate,
-    ]
-  },
+  documents,
 }

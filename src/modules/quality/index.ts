@@ -5,7 +5,6 @@ import {defaultDeadlineLabel} from '#services/calendar'
 import {audienceWithPermission, combineTaskAudiences, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
-import {assessmentApprovalKindName} from './assessment/assessment.ts'
 import {externalAssessmentRuleSubject} from './assessment/external-assessment.rule-subject.ts'
 import {resolveAssessmentScope} from './assessor/assessment-scope.ts'
 import {assessorAbilities} from './assessor/assessor.abilities.ts'
@@ -56,17 +55,19 @@ export const quality: Module = {
     ...qualityProgrammeRecordKinds,
   },
   recordWarnings: assessorWarnings,
-  delegableDocuments: {matter: 'quality-letters', label: 'quality.delegableDocuments'},
-  issuedDocuments: async () => [
-    (await import('./assessment/assessment.paper.ts')).assessmentMemorandumTemplate,
-    (await import('./assessment/assessment-letter.paper.ts')).assessmentResultsLetterTemplate,
-  ],
-  approvalKinds: {
-    [assessmentApprovalKindName]: async () => (await import('./assessment/assessment.paper.ts')).assessmentApprovalKind,
-  },
-  paperActs: {
-    'quality-assessment-completed': async () =>
-      (await import('./assessment/assessment.actions.ts')).assessmentCompletionOnPaperHandler,
+  documents: {
+    'quality-assessment': {
+      approval: async () => (await import('./assessment/assessment.paper.ts')).assessmentApprovalKind,
+      template: async () => (await import('./assessment/assessment.paper.ts')).assessmentMemorandumTemplate,
+      paper: {
+        'quality-assessment-completed': async () =>
+          (await import('./assessment/assessment.actions.ts')).assessmentCompletionOnPaperHandler,
+      },
+    },
+    'quality-assessment-letter': {
+      template: async () => (await import('./assessment/assessment-letter.paper.ts')).assessmentResultsLetterTemplate,
+      delegation: {matter: 'quality-letters', label: 'quality.delegableDocuments'},
+    },
   },
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: assessorPanels,

@@ -7,6 +7,7 @@ import {subjectsTriggeringSalaryRecheck} from './amendment/amendment.store.ts'
 import {syncAmendmentBudgets} from './amendment/budget.actions.ts'
 import {recheckSalaryResults, scheduleSalaryRecheck} from './amendment/recheck.actions.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
+import {documents} from './documents.ts'
 import {salaryLines} from './line/line.store.ts'
 import {createSalaryScoreImportHandler} from './line/scores.actions.ts'
 import {syncRoundsWithOrders} from './order/settle.actions.ts'
@@ -22,13 +23,10 @@ export const salary: Module = {
   name: 'salary',
   abilities,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
-  paperActs: {'own-increase-answered': async () => ({label: 'salaryLine.ownAnswers', subject: 'SalaryLine'})},
+  documents,
   records: {...salaryTables.record, ...salaryRoundEntity.record, ...salaryLines.record},
   ruleSubjects: [...ruleSubjects, ...calendarDuties],
   imports: {'salary-scores': createSalaryScoreImportHandler},
-  delegableDocuments: {matter: 'salary-documents', label: 'salaryRound.delegableDocuments'},
-  issuedDocuments: async () => [(await import('./order/publication.paper.ts')).increaseRatesAnnouncementTemplate],
-  editableDocuments: async () => [(await import('./line/letter.paper.ts')).editableSalaryLetters],
   listeners: (deps) => [
     {hears: ['Order'], listen: syncRoundsWithOrders},
     {hears: ['Order'], listen: syncAmendmentBudgets(deps)},

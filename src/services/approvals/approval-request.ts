@@ -1,13 +1,13 @@
 // An approval request: what a module provides for it, and the document format that all requests share.
 //
-// To add a type of approval request, declare an `ApprovalKind` in the module's `approvalKinds`, and grant
+// To add a type of approval request, declare an `ApprovalKind` as a document's `approval`, and grant
 // `approvalSubmitterPermissions` by document type and unit. Signers are checked with ordinary ability rules, even if
 // they sign by delegation or have no account. A document that is approved once a year declares a `YearlyDocument`, from
 // which its submission, amendment and approval on paper follow.
 //
 // If the record's files can show more than a reader may see, define `hidesFiles` of the `RecordKind`. If a rule can
-// report that the proposed document is not yet signed, list the rule in `modules/compliance/awaited-signature.ts`, so
-// that the signer is not warned of it.
+// report that the proposed document is not yet signed, list the rule in the document's `awaitedBy`, so that the signer
+// is not warned of it.
 
 import type {Ability, Caller, Deps, Office, Reader, Translate, Tx} from '#core'
 import type {Message} from '#lib'
@@ -128,7 +128,7 @@ export type ApprovalSubmissionInput = {route: string | null; note: string | null
 
 /**
  * Defines one type of approval request, such as the annual audit plan. Modules register their types in
- * `Module.approvalKinds`.
+ * `Module.documents`.
  */
 export type ApprovalKind = {
   /** The message key of the request type's name. */
@@ -343,8 +343,8 @@ export const documentCell = (text: string): DocumentCell => ({text, number: fals
 export const numericCell = (text: string): DocumentCell => ({text, number: true})
 
 declare module '#core' {
-  interface Module {
-    /** Lazy loaders for the module's types of approval request, keyed by type name, such as `annual-audit-plan`. */
-    approvalKinds?: Record<string, () => Promise<ApprovalKind>>
+  interface DocumentDeclaration {
+    /** Set if the document is submitted for approval. The document's name is the `matter` of its requests. */
+    approval?(): Promise<ApprovalKind>
   }
 }

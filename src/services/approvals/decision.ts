@@ -2,7 +2,7 @@
 // can be returned, with reasons, to any earlier office.
 import {createHash} from 'node:crypto'
 import {z} from 'zod'
-import {type Ability, can, type Module} from '#core'
+import {type Ability, can, listDeclaredDocuments, type Module} from '#core'
 import {createImmutableJsonReader} from '#lib'
 import {readDocumentBody} from '#services/documents'
 import type {
@@ -44,9 +44,18 @@ export const allStepOutcomes = [
 
 /** Loads the types of approval request from all modules, keyed by matter (document type). */
 export async function loadApprovalKinds(modules: readonly Module[]): Promise<Map<string, ApprovalKind>> {
-  const all = modules.flatMap(({approvalKinds: papers}) => Object.entries(papers ?? {}))
-  return new Map(await Promise.all(all.map(async ([matter, read]) => [matter, await read()] as const)))
+  const loading = listDeclaredDocuments(modules).flatMap(({name, approval}) =>
+    approval ? approval().then((kind) => [name, kind] as const) : [],
+  )
+  return new Map(await Promise.all(loading))
 }
+
+export const listApprovalMatters = (modules: readonly Module[]): string[] =>
+  listDeclaredDocuments(modules).flatMap(({name, approval}) => (approval ? name : []))
+
+/** Lists the types of approval request that belong to a confidential module. */
+export const listDiscreetMatters = (modules: readonly Module[]): string[] =>
+  listApprovalMatters(modules.filter(({discreet}) => discreet))
 
 export async function loadApprovalKind(modules: readonly Module[], matter: string): Promise<ApprovalKind> {
   const kind = (await loadApprovalKinds(modules)).get(matter)

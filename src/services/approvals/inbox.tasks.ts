@@ -3,7 +3,7 @@ import {type Ability, canSome, type Deps} from '#core'
 import type {Message} from '#lib'
 import {literalMessage, maxBriefingLines} from '#services/briefing'
 import {buildSummaryTask, type Task, type TaskLoader} from '#services/tasks'
-import {decisionPath, decisionsPath, loadApprovalKinds} from './decision.ts'
+import {decisionPath, decisionsPath, listDiscreetMatters, loadApprovalKinds} from './decision.ts'
 import {inboxListPath} from './inbox.page.ts'
 import {
   countUnresolvedRequests,
@@ -60,7 +60,7 @@ async function readInbox(deps: Deps, ability: Ability, action: Action, secrets: 
 
 export const inboxTasks: TaskLoader = async (deps, {ability, actor}) => {
   const {db, modules} = deps
-  const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))
+  const secrets = listDiscreetMatters(modules)
   const [toDecide, toRecord, {returned, open}] = await Promise.all([
     readInbox(deps, ability, 'decide', secrets),
     readInbox(deps, ability, 'record', secrets),

@@ -58,6 +58,7 @@ export {
   decisionPath,
   hashRequestContent,
   isSuccessfulDecisionState,
+  listApprovalMatters,
   loadApprovalKinds,
   parseDecisionContent,
   parseNamesAtSubmission,
@@ -80,7 +81,6 @@ export {
 export {loadLetterhead, loadOfficeNames} from './office-names.ts'
 export {recordCurrentStepFromPaper} from './on-paper.actions.ts'
 export {authoredRequestsCondition, buildRequestRecordIdFilter} from './own-requests.store.ts'
-export {definePaperEntryFormLink} from './paper-list.ts'
 export {listEligibleSigners, type OfficeHolder, type OfficeHolderQuery} from './paper-signers.ts'
 export {buildMemorandumModel} from './print.page.ts'
 export {resolveSubmissionDate} from './proposal-day.ts'
@@ -135,10 +135,14 @@ export const approvals: Module = {
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
   abilities,
   records: approvalRecordKinds,
-  editableDocuments: listEditableRequestDocuments,
+  documents: {
+    'approval-request': {
+      paper: {'request-signed': async () => (await import('./paper-signature.ts')).requestSignedOnPaperHandler},
+    },
+  },
+  editableRequests: listEditableRequestDocuments,
   signedScans: listSignedScanUrls,
   responsibilities: async () => (await import('./responsibilities.ts')).approvalResponsibilities,
-  paperActs: {'request-signed': async () => (await import('./paper-signature.ts')).requestSignedOnPaperHandler},
   tasks: [
     {concerns: allUsersAudience, read: inboxTasks},
     {concerns: allUsersAudience, read: amendmentTasks},

@@ -6,6 +6,7 @@ import {
   type Caller,
   canSome,
   type Deps,
+  listDeclaredDocuments,
   listEnabledModules,
   type Subject,
   type Translate,
@@ -16,25 +17,24 @@ import {collectAvailableTasks, expandTaskItems} from '#services/tasks'
  * A link to a form that records a type of paper document at any time. With `choosesRecord`, `href` leads to a list in
  * which the user first chooses the record.
  */
-type PaperForm = {label: string; href: string; choosesRecord: boolean; allows(ability: Ability): boolean}
+type PaperForm = {
+  label: string
+  href: string
+  permission: {[S in Subject]: [Action<S>, S]}[Subject]
+  choosesRecord?: boolean
+}
 
 declare module '#core' {
-  interface Module {
-    paperForms?: PaperForm[]
+  interface DocumentDeclaration {
+    /** The document's link under 'Record another document', shown to the users who have its `permission`. */
+    paperForm?: PaperForm
   }
 }
 
-export function definePaperEntryFormLink<S extends Subject>(
-  label: string,
-  href: string,
-  [action, subject]: [Action<S>, S],
-  {choosesRecord = false} = {},
-): PaperForm {
-  return {label, href, choosesRecord, allows: (ability) => canSome(ability, action, subject)}
-}
-
 const listAllowedForms = (deps: Pick<Deps, 'modules'>, ability: Ability) =>
-  listEnabledModules(deps, {ability}).flatMap(({paperForms = []}) => paperForms.filter(({allows}) => allows(ability)))
+  listDeclaredDocuments(listEnabledModules(deps, {ability}))
+    .flatMap(({paperForm}) => paperForm ?? [])
+    .filter(({permission: [action, subject]}) => canSome(ability, action, subject))
 
 export const canRecordAnyActionFromPaper = (deps: Pick<Deps, 'modules'>, ability: Ability): boolean =>
   canSome(ability, 'record', 'DecisionStep') || listAllowedForms(deps, ability).length > 0

@@ -13,7 +13,7 @@ import {
 } from '#services/from-paper'
 import type {Day} from '#thai'
 import {decisionById} from './decision.store.ts'
-import {loadApprovalKind, loadApprovalKinds, parseDecisionContent} from './decision.ts'
+import {listDiscreetMatters, loadApprovalKind, loadApprovalKinds, parseDecisionContent} from './decision.ts'
 import {documentWithAttachments} from './office-authority.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
@@ -27,7 +27,7 @@ export const requestSignedOnPaperHandler: PaperActionHandler = {
   // titles.
   async titleOf({db, modules}, {subjectId}) {
     const {title, matter = ''} = (await decisionById(db, subjectId)) ?? {}
-    return modules.some(({discreet, approvalKinds: kinds}) => discreet && kinds?.[matter]) ? undefined : title
+    return listDiscreetMatters(modules).includes(matter) ? undefined : title
   },
 }
 

@@ -1,6 +1,6 @@
 import {can} from '#core'
 import type {Responsibility, ResponsibilityKind} from '#services/handover'
-import {decisionPath} from './decision.ts'
+import {decisionPath, listDiscreetMatters} from './decision.ts'
 import {listUnresolvedRequestsByAuthor} from './inbox.store.ts'
 import {isSecretRequest} from './secret-request.ts'
 
@@ -16,7 +16,7 @@ const request: ResponsibilityKind = {
   async of(db, {accountId}, _day, t, {modules}) {
     const found: Responsibility[] = []
     for (const row of accountId ? await listUnresolvedRequestsByAuthor(db, accountId) : []) {
-      const isDiscreet = modules.some(({discreet, approvalKinds = {}}) => discreet && row.matter in approvalKinds)
+      const isDiscreet = listDiscreetMatters(modules).includes(row.matter)
       if (isDiscreet || (await isSecretRequest({db, modules}, row))) continue
       found.push({
         id: row.id,

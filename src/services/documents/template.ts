@@ -1,7 +1,7 @@
 // Defines how a module declares a type of document, and how the document is built from that declaration.
 
 import {z} from 'zod'
-import type {Caller, Deps, Reader, Tx} from '#core'
+import {type Caller, type Deps, listDeclaredDocuments, type Reader, type Tx} from '#core'
 import {createImmutableJsonReader, type Message, Refusal} from '#lib'
 import type {Day} from '#thai'
 import type {DocumentSigning} from './draft/signing.ts'
@@ -166,14 +166,14 @@ export type DocumentTemplate = {
 }
 
 declare module '#core' {
-  interface Module {
-    /** The templates of the documents that the module issues and archives. */
-    issuedDocuments?(): Promise<DocumentTemplate[]>
+  interface DocumentDeclaration {
+    /** Set if Mukda prints the document, and archives it when it is issued. */
+    template?(): Promise<DocumentTemplate>
   }
 }
 
-export const loadDocumentTemplates = async ({modules}: Pick<Deps, 'modules'>): Promise<DocumentTemplate[]> =>
-  (await Promise.all(modules.map((module) => module.issuedDocuments?.() ?? []))).flat()
+export const loadDocumentTemplates = ({modules}: Pick<Deps, 'modules'>): Promise<DocumentTemplate[]> =>
+  Promise.all(listDeclaredDocuments(modules).flatMap(({template}) => template?.() ?? []))
 
 /**
  * A `catch` handler that turns a `Refusal` into null and rethrows other errors. Use it after `requireAuthor` for a

@@ -10,6 +10,7 @@ import {choiceFilter, readFilters} from '#web/fields'
 import {selectEntriesSignedBy, selectLateEntriesForOversight} from './paper-record.store.ts'
 import {
   entriesSignedByMePath,
+  findPaperActionHandler,
   lateEntriesPath,
   loadPaperEntryLabel,
   monthlySignatureSheetPath,
@@ -43,7 +44,7 @@ async function loadVisibleEntries(deps: Deps, ability: Ability, {offset, limit, 
 }
 
 const actText = async (deps: Deps, entry: PaperRecordTable, t: Translate): Promise<string> =>
-  deps.modules.some(({paperActs}) => paperActs?.[entry.act])
+  (await findPaperActionHandler(deps.modules, entry.act))
     ? t(await loadPaperEntryLabel(deps, entry))
     : describeEventType(entry.act, t)
 

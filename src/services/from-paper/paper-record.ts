@@ -6,11 +6,21 @@
 //   auditors. An import, or a form with `handle`, must call `logBackdatedActionForAuditors` itself.
 // - Build the form with `commonPaperRecordFields` and `recordActionDoneOnPaper`. A document that has an approval route
 //   uses `paperApprovalFields`, and `submitForApproval` with `earlier`.
-// - Declare a `PaperActionHandler` in the module's `paperActs`. `signer.ts` explains its `power`.
+// - Declare a `PaperActionHandler` in the document's `paper`. `signer.ts` explains its `power`.
 // - Implement `mayKeep`, `correct` and `withdraw`, for which this service provides the forms. To allow the correction
 //   of transcription errors, declare the draft's forms through `withTextCorrection` and list them in `parts`.
 // - Render `loadRecordPanels` on the record's page.
-import type {Ability, Caller, Deps, Module, Office, Reader, Translate, Tx} from '#core'
+import {
+  type Ability,
+  type Caller,
+  type Deps,
+  listDeclaredDocuments,
+  type Module,
+  type Office,
+  type Reader,
+  type Translate,
+  type Tx,
+} from '#core'
 import {type Json, type Message, readJson} from '#lib'
 import type {Day} from '#thai'
 import type {LabelledDerivedValue, Upload} from '#web'
@@ -18,7 +28,7 @@ import type {SignerCheckContext, SigningPolicy} from './signer.ts'
 
 /**
  * The database row for an action that was done on paper or entered after its date.
- * - `act` is the type of action: a key of `paperActs`, or the event type of an ordinary form.
+ * - `act` is the type of action: a key of a document's `paper` or of `lateActs`, or the event type of an ordinary form.
  * - `scans` holds file ids as JSON.
  * - `fromPaper` is 0 for an entry that appears in lists but not on its record's page.
  * - `signerId` is the signer's account id or official id.
@@ -58,12 +68,16 @@ declare module '#core' {
      */
     PaperRecord: 'list' | 'inspect' | 'compare'
   }
-  interface Module {
+  interface DocumentDeclaration {
     /**
-     * The module's handlers for actions that can be done on paper and entered later. The keys, such as
+     * The handlers for the document's actions that can be done on paper and entered later. The keys, such as
      * `agreement-signed`, are stored in the database.
      */
-    paperActs?: Record<string, () => Promise<PaperActionHandler>>
+    paper?: Record<string, () => Promise<PaperActionHandler>>
+  }
+  interface Module {
+    /** The actions without a document whose past dates `logBackdatedActionForAuditors` lists. The keys are stored. */
+    lateActs?: Record<string, Pick<PaperActionHandler, 'label' | 'subject'>>
   }
 }
 
@@ -128,10 +142,18 @@ export type PaperActionHandler = {
   follows?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<LabelledDerivedValue[]>
 }
 
+export const findPaperActionHandler = async (
+  modules: readonly Module[],
+  name: string,
+): Promise<PaperActionHandler | undefined> =>
+  listDeclaredDocuments(modules)
+    .find(({paper}) => paper?.[name])
+    ?.paper?.[name]?.() ?? modules.find(({lateActs}) => lateActs?.[name])?.lateActs?.[name]
+
 export async function loadPaperActionHandler(modules: readonly Module[], name: string): Promise<PaperActionHandler> {
-  const load = modules.find(({paperActs}) => paperActs?.[name])?.paperActs?.[name]
-  if (!load) throw new Error(`no module declares the act ${name}`)
-  return load()
+  const handler = await findPaperActionHandler(modules, name)
+  if (!handler) throw new Error(`no module declares the act ${name}`)
+  return handler
 }
 
 export async function loadPaperEntryLabel(

@@ -1,16 +1,19 @@
 // What a delegation can be limited to: types of approval request, and the documents that are signed without a request.
-import type {Module} from '#core'
+import {listDeclaredDocuments, type Module} from '#core'
 import {loadApprovalKinds} from '#services/approvals'
 
 declare module '#core' {
-  interface Module {
-    /** The module's documents that are signed without an approval request. `matter` names them in a mandate. */
-    delegableDocuments?: {matter: string; label: string}
+  interface DocumentDeclaration {
+    /**
+     * The group of documents that a delegation must cover, if this one is signed without an approval request. `matter`
+     * names the group in a mandate.
+     */
+    delegation?: {matter: string; label: string}
   }
 }
 
 export const loadDelegableMatters = async (modules: readonly Module[]): Promise<ReadonlyMap<string, {label: string}>> =>
   new Map<string, {label: string}>([
     ...(await loadApprovalKinds(modules)),
-    ...modules.flatMap(({delegableDocuments: own}) => (own ? [[own.matter, own] as const] : [])),
+    ...listDeclaredDocuments(modules).flatMap(({delegation: own}) => (own ? [[own.matter, own] as const] : [])),
   ])

@@ -15,7 +15,6 @@ import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
 import {mandatePath, mandateState, mandatesPath} from './mandate.ts'
 import {endOrderMandatesOfRelinkedAccounts} from './mandate-by-order.ts'
 import {loadRoleAppointmentOrderTasks} from './role-order.tasks.ts'
-import {roleOrderOnPaperKey} from './role-order.ts'
 import {listStalledMandates} from './stalled-mandates.ts'
 
 export {confirmMandate, loadUnitAndSubordinateIds, recordMandate} from './mandate.actions.ts'
@@ -70,8 +69,9 @@ export const mandates: Module = {
     ),
   ],
   stalledRequests: listStalledMandates,
-  paperActs: {
-    [roleOrderOnPaperKey]: async () => (await import('./role-order.act.ts')).roleOrderOnPaperHandler,
+  documents: {
+    mandate: {paperForm: {label: 'mandate.paperForm', href: '/mandates/new', permission: ['record', 'Mandate']}},
+    'role-order': {paper: {'role-ordered': async () => (await import('./role-order.act.ts')).roleOrderOnPaperHandler}},
   },
   nav: [
     {

@@ -1,10 +1,9 @@
-import {readFile} from 'node:fs/promises'
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
-import {translator} from '#core'
+import {listDeclaredDocuments, translator} from '#core'
 import type {Evaluation} from '#core/rules'
 import {runComplianceCheck} from '#modules/compliance'
-import {awaitedSignaturesByRule, awaitsOnlySignature} from '#modules/compliance/awaited-signature.ts'
+import {awaitsOnlySignature} from '#modules/compliance/awaited-signature.ts'
 import {loadApprovalKinds, toWarningLines} from '#services/approvals'
 import {buildRoutingSlipWarnings} from '#services/approvals/request-warnings.ts'
 import {findSigningSnapshot} from '#services/approvals/signed-snapshot.ts'
@@ -113,18 +112,18 @@ test('a rule that lacks data is shown to the proposer on screen, but neither to 
 })
 
 test('no listed rule warns that the proposed document is unsigned, but a late date or another fault still warns', async (t) => {
-  const kinds = await loadApprovalKinds(modules)
   const result = (rule: string, ...reasons: object[]) => ({rule, reasons: reasons as Evaluation['reasons']})
-  for (const [rule, awaited] of Object.entries(awaitedSignaturesByRule))
-    for (const {matter, fact, otherFacts = []} of awaited) {
-      const file = await readFile(new URL(`../../../rules/${rule}.json`, import.meta.url), 'utf8')
-      t.true(kinds.has(matter) && [fact ?? [], otherFacts].flat().every((name) => file.includes(`"${name}"`)), rule)
+  for (const {name: matter, awaitedBy = {}} of listDeclaredDocuments(modules))
+    for (const [rule, {fact, otherFacts = []}] of Object.entries(awaitedBy)) {
       const unsigned = {fact, actual: null, holds: false}
-      t.true(awaitsOnlySignature(result(rule, unsigned), matter), rule)
-      t.false(awaitsOnlySignature(result(rule, unsigned), 'finding-edition'), rule)
-      if (fact) t.false(awaitsOnlySignature(result(rule, {...unsigned, actual: '2027-01-01'}), matter), rule)
+      t.true(awaitsOnlySignature(modules, result(rule, unsigned), matter), rule)
+      t.false(awaitsOnlySignature(modules, result(rule, unsigned), 'finding-edition'), rule)
+      if (fact) t.false(awaitsOnlySignature(modules, result(rule, {...unsigned, actual: '2027-01-01'}), matter), rule)
       for (const other of otherFacts)
-        t.false(awaitsOnlySignature(result(rule, unsigned, {fact: other, actual: 0, holds: false}), matter), rule)
+        t.false(
+          awaitsOnlySignature(modules, result(rule, unsigned, {fact: other, actual: 0, holds: false}), matter),
+          rule,
+        )
     }
 })
 

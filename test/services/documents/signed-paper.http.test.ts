@@ -33,7 +33,7 @@ async function draftNotice(t: ExecutionContext) {
       draw: async (...args) => redraw((await auditNoticeLetter.draw(...args)) as BuiltDocument),
       ...changes,
     }
-    const module: Module = {name: 'variant', issuedDocuments: async () => [template]}
+    const module: Module = {name: 'variant', documents: {variant: {template: async () => template}}}
     Object.assign(deps, {modules: [...deps.modules, module]})
     return template
   }

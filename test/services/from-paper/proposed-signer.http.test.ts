@@ -1,6 +1,8 @@
 // The signer whom the forms that record a signature from paper propose.
+
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
+import {listDeclaredDocuments} from '#core'
 import {signerWidget} from '#services/from-paper'
 import type {Client} from '../../support/app.ts'
 import {prefilledValues} from '../../support/modules/personnel/official-form.ts'
@@ -87,7 +89,7 @@ test('no action that is recorded from paper proposes a governor for whom somebod
   const province = deps.db.selectFrom('unit').select('id').where('kind', '=', 'province')
   const {id: unitId} = await province.executeTakeFirstOrThrow()
   const proposed: Record<string, string | undefined> = {}
-  for (const [act, load] of deps.modules.flatMap(({paperActs = {}}) => Object.entries(paperActs))) {
+  for (const [act, load] of listDeclaredDocuments(deps.modules).flatMap(({paper = {}}) => Object.entries(paper))) {
     const entries = deps.db.selectFrom('paperRecord').select(['subjectId', 'unitId']).where('act', '=', act)
     const target = (await entries.executeTakeFirst()) ?? {subjectId: '', unitId}
     // Some policies need a record, of which the example province has none from paper.

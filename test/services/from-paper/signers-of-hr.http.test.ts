@@ -1,5 +1,5 @@
 import test from 'ava'
-import {translator} from '#core'
+import {listDeclaredDocuments, translator} from '#core'
 import {leavePath} from '#modules/personnel/leave/leave.ts'
 import {type TestResponse, testDeps} from '../../support/app.ts'
 import {extractErrorText} from '../../support/modules/committee/meetings.ts'
@@ -204,7 +204,8 @@ test('every HR action recorded from paper has a signer test case, or has no sign
   )
   t.is(ofHr.length, 4)
   const known = new Set([...Object.values(rows).map(({act}) => act), ...withoutSigner])
-  t.deepEqual(ofHr.flatMap(({paperActs = {}}) => Object.keys(paperActs)).sort(), [...known].sort())
+  const declared = new Set(listDeclaredDocuments(ofHr).flatMap(({paper = {}}) => Object.keys(paper)))
+  t.deepEqual([...declared].sort(), [...known].sort())
 })
 
 for (const [title, {act, field, able, concerned, open}] of Object.entries(rows))

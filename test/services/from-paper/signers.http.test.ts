@@ -1,4 +1,5 @@
 import test from 'ava'
+import {listDeclaredDocuments} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import {testDeps} from '../../support/app.ts'
@@ -203,6 +204,9 @@ const elsewhere = ['personnel', 'performance', 'salary', 'development', 'decisio
 
 test('every action recorded from paper has a signer test case, or has no signer', async (t) => {
   const modules = (await testDeps(t)).modules.filter(({name}) => !elsewhere.includes(name))
-  const declared = modules.flatMap(({paperActs = {}}) => Object.keys(paperActs))
+  const declared = [
+    ...listDeclaredDocuments(modules).map(({paper}) => paper),
+    ...modules.map(({lateActs}) => lateActs),
+  ].flatMap((acts = {}) => Object.keys(acts))
   t.deepEqual(declared.sort(), [...new Set(rows.map(({act}) => act)), ...withoutSigner].sort())
 })

@@ -32,7 +32,7 @@ type SignerForm = {
 
 /**
  * A test case for who may be named as the signer of an action that was signed on paper and entered later. `act` is the
- * action's key in a module's `paperActs`. `via` labels the case if the action has several forms.
+ * action's key in a document's `paper`. `via` labels the case if the action has several forms.
  */
 export type SignerTestCase = {
   act: string

@@ -42,7 +42,7 @@ import {listLongTermPlanCorrectionLinks} from './plan-parts.ts'
 
 /**
  * Records that a document was approved on paper, and creates its approval request as already approved. `matter` is the
- * type of approval request; the module must have a handler named `<matter>-approved` in its `paperActs`.
+ * type of approval request; the document must have a handler named `<matter>-approved` in its `paper`.
  */
 export async function approveFromPaper(
   tx: Tx,

@@ -5,7 +5,7 @@ import type {DocumentTemplate} from '#services/documents'
 import type {NavEntry, PanelLoader} from '#web'
 import {matterSubject} from '../matter/matter.ts'
 import {referralLetterPanel} from './link.page.ts'
-import {referralDocumentType, referralSubject, serviceLinksPath} from './link.ts'
+import {referralSubject, serviceLinksPath} from './link.ts'
 import {remindAgenciesNightly} from './remind.ts'
 import {reassignClosedAgencyReferrals, syncReferralsWithMatters} from './sync.ts'
 import {hasReadableReferral} from './tasks.store.ts'
@@ -21,12 +21,10 @@ export const referralListeners: Listener[] = [
   {hears: ['Unit'], listen: reassignClosedAgencyReferrals},
 ]
 
-export const referralApprovals = {
-  [referralDocumentType]: async () => ({
-    ...(await import('./letter.proposal.ts')).referralApprovalKind,
-    printed: await loadReferralLetterTemplate(),
-  }),
-}
+export const loadReferralApprovalKind = async () => ({
+  ...(await import('./letter.proposal.ts')).referralApprovalKind,
+  printed: await loadReferralLetterTemplate(),
+})
 
 export const referralMailSourceLoaders = {
   [referralSubject]: async () => (await import('./letter.mail.ts')).referralMail,

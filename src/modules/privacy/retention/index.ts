@@ -5,7 +5,6 @@ import {audienceWithPermission, defineTaskSource, type TaskLoader} from '#servic
 import {destroyListedRecords} from './disposal.actions.ts'
 import {disposals, legalHolds, listApprovedDisposals, retentionPeriods} from './retention.store.ts'
 import {
-  disposalApprovalKindName,
   disposalPath,
   disposalSubject,
   disposalsAfterRestorePath,
@@ -39,7 +38,9 @@ export const retention: Module = {
   name: 'retention',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...retentionPeriods.record, ...disposals.record, ...legalHolds.record},
-  approvalKinds: {[disposalApprovalKindName]: async () => (await import('./disposal.paper.ts')).disposalApprovalKind},
+  documents: {
+    'disposal-list': {approval: async () => (await import('./disposal.paper.ts')).disposalApprovalKind},
+  },
   jobs: {[recordDestructionJobName]: destroyListedRecords},
   nav: [
     {

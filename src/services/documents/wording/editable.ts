@@ -1,5 +1,5 @@
 // Finds and loads the document that a URL of the wording editor refers to.
-import type {Caller, Deps, Reader} from '#core'
+import {type Caller, type Deps, listDeclaredDocuments, type Reader} from '#core'
 import {notFound, orNotFound, readJson} from '#lib'
 import {pickDocumentSigner} from '../draft/chosen-signer.ts'
 import {findDocumentDraft} from '../draft/draft.store.ts'
@@ -48,9 +48,13 @@ export type EditableDocument = {
 }
 
 declare module '#core' {
+  interface DocumentDeclaration {
+    /** Set if the document can be reworded although it has no template. */
+    editable?(): Promise<EditableDocument>
+  }
   interface Module {
-    /** Documents that can be reworded although they have no template, such as approval requests. */
-    editableDocuments?(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]>
+    /** Lets the approvals service supply the editable memorandum of every declared type of approval request. */
+    editableRequests?(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]>
   }
 }
 
@@ -70,8 +74,9 @@ function fromTemplate(template: DocumentTemplate): EditableDocument[] {
 }
 
 export async function listEditableDocuments(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
-  const others = await Promise.all(deps.modules.map((module) => module.editableDocuments?.(deps) ?? []))
-  return [...(await loadDocumentTemplates(deps)).flatMap(fromTemplate), ...others.flat()]
+  const declared = await Promise.all(listDeclaredDocuments(deps.modules).flatMap(({editable}) => editable?.() ?? []))
+  const requests = await Promise.all(deps.modules.map((module) => module.editableRequests?.(deps) ?? []))
+  return [...(await loadDocumentTemplates(deps)).flatMap(fromTemplate), ...declared, ...requests.flat()]
 }
 
 /** Stands in for the wording of a document that has none. Its saved versions have no text, and detect concurrent edits. */

@@ -59,7 +59,7 @@ export function createFakePurchases(routes: ApprovalKind['routes'] = usualRoutes
           subject: 'Purchase',
           ...(!colleagues.includes(actor.accountId ?? '') && {proposedBy: actor.accountId}),
         }),
-      approvalKinds: {purchase: async () => kind, hiring: async () => ({...kind})},
+      documents: {purchase: {approval: async () => kind}, hiring: {approval: async () => ({...kind})}},
     },
     make(unitId, amount, asks) {
       const id = newId()
