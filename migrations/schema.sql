@@ -191,6 +191,7 @@
 -- 0205-ledger-descriptions
 -- 0206-stated-pay-and-former-category
 -- 0207-former-response-due-date
+-- 0211-copies-for-signing
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -5908,7 +5909,7 @@ CREATE TABLE IF NOT EXISTS document_draft (
   wording_kind text check (length(wording_kind) <= 60 and substr(wording_kind, -1) <> ' '),
   printed_id text check (length(printed_id) = 26),
   printed_signer_id text check (length(printed_signer_id) <= 255 and substr(printed_signer_id, -1) <> ' '),
-  printed_hash text check (length(printed_hash) = 64),
+  printed_hash text check (length(printed_hash) = 64), copy_printed_at text, copy_printed_on text check (copy_printed_on like '____-__-__'),
   constraint document_draft_once unique (subject_id, kind)
 ) strict;
 
@@ -5975,3 +5976,7 @@ CREATE TABLE IF NOT EXISTS ledger_row (
   unread text, method text check (length(method) <= 255 and substr(method, -1) <> ' '), status text check (length(status) <= 255 and substr(status, -1) <> ' '), budget integer check (typeof(budget) in ('integer', 'null')), reference_price integer check (typeof(reference_price) in ('integer', 'null')), project_price integer check (typeof(project_price) in ('integer', 'null')),
   primary key (ledger_id, line)
 ) strict, without rowid;
+
+CREATE INDEX document_draft_by_copy on document_draft (copy_printed_on);
+
+CREATE INDEX issued_paper_by_day on issued_paper (issued_on);

@@ -312,8 +312,9 @@ test('every shortcut, queue row and record-from-paper link opens for the user to
   for (const {account} of demoPeople) {
     const client = await signedInClient(deps, nobody, account)
     const {shortcuts} = (await client.getJson('/')).json()
-    const list = await client.getJson('/decisions/paper')
-    const {waiting = [], forms = []} = list.status === 200 ? list.json().otherPapers : {}
+    const {items, otherPapers} = (await client.getJson('/decisions/paper')).json()
+    const {forms} = otherPapers
+    const waiting = [...otherPapers.waiting, ...items.map(({form}: {form: string}) => ({href: form}))]
     papers.set(account, hrefs({rows: [...waiting, ...forms]}))
     const rows = [shortcuts, await listTodayRows(client), waiting, forms].flat()
     for (const href of new Set(hrefs({rows}))) {

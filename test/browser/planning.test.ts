@@ -189,8 +189,10 @@ test.serial(
 
     const office = await as('front-office')
     await office.goto('/decisions/paper')
-    await office.locator('tbody tr', {hasText: '2571'}).getByRole('link').first().click()
-    await link(office, 'บันทึกผลจากกระดาษ').click()
+    await office
+      .locator('tbody tr', {hasText: '2571'})
+      .getByRole('link', {name: /^บันทึกผล/})
+      .click()
     await office.getByRole('radio', {name: 'ปฏิบัติราชการแทน'}).check()
     await textboxByLabel(office, 'วันที่ลงนามบนกระดาษ').fill('15 ม.ค. 2570')
     await answer(office, 'อนุมัติ').check()

@@ -28,6 +28,8 @@ import {loadChiefAuditorSigning} from './letter-signing.ts'
 
 type MemorandumContent = Pick<ApprovalRequest, 'unitId' | 'title' | 'document' | 'wording'>
 type MemorandumOptions = {
+  /** Set if the form at `from-paper` under the record's page records an approval without a request. */
+  hasPaperForm?: boolean
   matter: string
   subject: string
   /**
@@ -52,6 +54,7 @@ export const defineAuditMemorandum = ({
   matter,
   subject,
   namesProposer,
+  hasPaperForm,
   back,
   draw,
   requireProposer,
@@ -81,7 +84,12 @@ export const defineAuditMemorandum = ({
   },
   async requireAuthor(deps, db, caller, id) {
     const {unitId, isDraft} = await requireProposer(db, caller, id, deps)
-    return {record: {subject, subjectId: id, unitId}, href: `${back(id)}/print`, stage: isDraft ? 'draft' : 'frozen'}
+    return {
+      record: {subject, subjectId: id, unitId},
+      href: `${back(id)}/print`,
+      signatureForm: hasPaperForm ? `${back(id)}/from-paper` : undefined,
+      stage: isDraft ? 'draft' : 'frozen',
+    }
   },
   unkept: unarchivedApprovalsQuery(matter),
 })

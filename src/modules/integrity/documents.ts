@@ -1,6 +1,7 @@
 // The documents that this module issues, submits for approval or records from paper.
 import type {DocumentDeclarations} from '#core'
 import {docketLettersMatter} from './docket/docket.ts'
+import {listGiftsAwaitingRuling} from './gift/tasks.ts'
 
 export const documents: DocumentDeclarations = {
   complaint: {
@@ -19,6 +20,7 @@ export const documents: DocumentDeclarations = {
     paper: {'gift-policy-declared': async () => (await import('./gift/gift.actions.ts')).giftPolicyOnPaperHandler},
   },
   'gift-report': {
+    waiting: listGiftsAwaitingRuling,
     editable: async () => (await import('./gift/gift.paper.ts')).editableGiftReport,
     paper: {
       'gift-reported': async () => (await import('./gift/gift.actions.ts')).giftReportOnPaperHandler,

@@ -1,5 +1,6 @@
 // The documents that this module issues, submits for approval or records from paper.
 import type {DocumentDeclarations} from '#core'
+import {listLeaveFormsToRecord, listOrdersToNumber} from './tasks.ts'
 
 const delegation = {matter: 'personnel-documents', label: 'personnel.delegableDocuments'}
 
@@ -9,6 +10,7 @@ export const documents: DocumentDeclarations = {
     template: async () => (await import('./order/paper/paper.page.ts')).orderDocumentTemplate,
     paper: {'order-signed': async () => (await import('./order/signer.actions.ts')).orderSignatureOnPaperHandler},
     paperForm: {label: 'order.paperForm', href: '/personnel/orders/recorded/new', permission: ['draft', 'Order']},
+    waiting: listOrdersToNumber,
     awaitedBy: {
       'civil-service/employee-rise-ordered': {fact: 'doneOn'},
       'civil-service/pay-rise-ordered': {fact: 'doneOn'},
@@ -24,6 +26,7 @@ export const documents: DocumentDeclarations = {
   },
   'work-handover': {editable: async () => (await import('./handover/handover.wording.ts')).editableHandoverMemo},
   'leave-form': {
+    waiting: listLeaveFormsToRecord,
     paper: {'leave-decided': async () => ({label: 'leave.signed.act', subject: 'OfficialLeave'})},
     paperForm: {
       label: 'leave.paperForm',

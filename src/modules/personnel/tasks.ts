@@ -1,6 +1,7 @@
-import {can, canSome} from '#core'
+import {type Caller, can, canSome, type Deps} from '#core'
 import {formatResultKey} from '#core/rules'
 import {isFormerOfficial} from '#services/accounts'
+import type {WaitingDocument} from '#services/approvals'
 import {literalMessage} from '#services/briefing'
 import {
   audienceWithPermission,
@@ -15,7 +16,8 @@ import {fullName} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
 import {countUnrenewedContracts} from './contract/contract.store.ts'
 import {contractsPath, getContractRenewalCutoff} from './contract/contract.ts'
-import {listUnreadLeaveRejections} from './leave/leave.store.ts'
+import {withCurrentApprovers} from './leave/approver.ts'
+import {type LeaveRow, listUndecidedLeave, listUnreadLeaveRejections} from './leave/leave.store.ts'
 import {leavePath, leavesPath, officialLeavePath} from './leave/leave.ts'
 import {listLeaveAwaitingUser} from './leave/pending.ts'
 import {hasLeavePermission} from './leave/waiting.ts'
@@ -65,10 +67,23 @@ export const orderNumberingTasks: TaskLoader = async ({db}, {ability}) => {
       form: can(ability, 'draft', 'Order', order) ? `${orderPath(order.id)}/issue` : orderPath(order.id),
     })),
   )
-  return buildSummaryTask('personnel.tile.toNumber', count, `${ordersPath}?state=approved`, {
-    isFromPaper: true,
-    ...named,
-  })
+  return buildSummaryTask('personnel.tile.toNumber', count, `${ordersPath}?state=approved`, named)
+}
+
+export async function listOrdersToNumber({db}: Deps, {ability}: Caller): Promise<WaitingDocument[]> {
+  const orders = canSome(ability, 'draft', 'Order') ? await listOrdersAwaitingNumber(db, ability) : []
+  return orders
+    .filter((order) => can(ability, 'draft', 'Order', order))
+    .map(({id, subject, approvedOn}) => ({
+      id,
+      title: literalMessage(subject),
+      kind: 'order.one',
+      at: 'order.withHr',
+      since: approvedOn,
+      awaits: 'number',
+      href: orderPath(id),
+      form: `${orderPath(id)}/issue`,
+    }))
 }
 
 export const heldOrderTasks: TaskLoader = async ({db}, {ability}) => {
@@ -113,14 +128,31 @@ export const certificateRequestTasks: TaskLoader = async ({db}, {ability}) => {
   return buildSummaryTask('certificate.tile', rows.length, certificatesPath, {kind: 'request', items})
 }
 
+const describeLeave = (row: LeaveRow) => ({
+  key: row.cancelFrom === null ? 'leave.task.about' : 'leave.task.aboutCancellation',
+  values: {name: fullName(row), day: row.cancelFrom ?? row.fromDay},
+})
+
+export async function listLeaveFormsToRecord(deps: Deps, {ability}: Caller): Promise<WaitingDocument[]> {
+  const undecided = canSome(ability, 'record', 'OfficialLeave') ? await listUndecidedLeave(deps.db, ability) : []
+  const rows = undecided.filter((row) => hasLeavePermission(ability, 'record', row))
+  return (await withCurrentApprovers(deps, deps.db, rows)).map((row) => ({
+    id: row.id,
+    title: describeLeave(row),
+    kind: 'leave.one',
+    at: `leave.approver.${row.approver}`,
+    // The date on which a cancellation was requested is not stored.
+    since: row.cancelFrom === null ? row.askedOn : null,
+    awaits: 'signature',
+    href: leavePath(row.id),
+    form: `${leavePath(row.id)}/decision`,
+  }))
+}
+
 export const pendingLeaveTasks: TaskLoader = async (deps, caller) => {
   const items = (await listLeaveAwaitingUser(deps, caller)).map((row) => ({
-    about: {
-      key: row.cancelFrom === null ? 'leave.task.about' : 'leave.task.aboutCancellation',
-      values: {name: fullName(row), day: row.cancelFrom ?? row.fromDay},
-    },
+    about: describeLeave(row),
     form: `${leavePath(row.id)}/decision`,
-    isFromPaper: hasLeavePermission(caller.ability, 'record', row),
   }))
   return buildSummaryTask('leave.tile', items.length, leavesPath, {kind: 'request', items})
 }

@@ -23,7 +23,7 @@ import {type InboxListName, type InboxRow, inboxListNames, inboxListPath, inboxP
 import {countWaitingRequests, listOfficeRequests, listRequestsSignedBy, listWaitingRequests} from './inbox.store.ts'
 import {memorandumNumberRoutes} from './memorandum-number.routes.ts'
 import {paperSignatureRoutes} from './on-paper.routes.ts'
-import {canRecordAnyActionFromPaper, listPaperEntryOptions} from './paper-list.ts'
+import {outForSignaturePage} from './out-for-signature.ts'
 import {showRequestPrint} from './print.routes.ts'
 import {correctSubmissionDate} from './proposal-day.actions.ts'
 import {
@@ -95,13 +95,13 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
   router.get(`${requestPathPattern}/print`, (ctx) => showRequestPrint(ctx, deps))
 }
 
-const listQuery = {after: field.hidden(optionalText(26)), show: field.hidden(optionalChoice(['all']))}
+const listQuery = {after: field.hidden(optionalText(40)), show: field.hidden(optionalChoice(['all']))}
 
 function inboxRoutes(router: Routes, deps: Deps): void {
   for (const name of inboxListNames)
     listRoutes(router, deps, {
       path: inboxListPath(name),
-      view: 'approvals/paper/index',
+      view: name === 'paper' ? 'approvals/paper/out' : 'approvals/paper/index',
       page: (ctx) => loadList(ctx, deps, name),
     })
   formGroup(router, deps, {messages: 'decision', back: () => decisionsPath})('signMany', {
@@ -116,21 +116,13 @@ async function loadList(ctx: Ctx, deps: Deps, name: InboxListName) {
   const {caller} = ctx.state
   const accountId = caller.actor.accountId ?? ''
   const {after} = parseFields(listQuery, ctx.query)
-  if (name === 'paper' && !canRecordAnyActionFromPaper(deps, caller.ability)) throw notFound()
+  if (name === 'paper') return outForSignaturePage(deps, caller, ctx.state.lang, after)
   const rows: InboxRow[] = await loadListRows(deps, ctx, name, accountId, after)
   const read = await filterReadDecisionIds(deps.db, accountId, pluckIds(rows))
-  const action = permissionOfList[name]
-  const counted = action ? Number((await countWaitingRequests(deps.db, caller.ability, action)).count) : null
+  const counted = name === 'waiting' ? Number((await countWaitingRequests(deps.db, caller.ability)).count) : null
   const kinds = await loadApprovalKinds(deps.modules)
-  const t = translatorFor(ctx)
-  return {
-    ...inboxPage({name, rows, read, kinds, after, counted}, caller, t),
-    otherPapers: name === 'paper' ? await listPaperEntryOptions(deps, caller, t) : null,
-  }
+  return inboxPage({name, rows, read, kinds, after, counted}, caller, translatorFor(ctx))
 }
-
-/** The permission that the user needs on a request for it to appear in each list. */
-const permissionOfList: Partial<Record<InboxListName, 'decide' | 'record'>> = {waiting: 'decide', paper: 'record'}
 
 function loadListRows(
   {db}: Deps,
@@ -142,7 +134,7 @@ function loadListRows(
   const {ability} = ctx.state.caller
   if (name === 'proposed') return listOfficeRequests(db, ability, after)
   if (name === 'signed') return listRequestsSignedBy(db, {accountId, ability}, after)
-  return listWaitingRequests(db, ability, permissionOfList[name] ?? 'decide', after)
+  return listWaitingRequests(db, ability, after)
 }
 
 /**

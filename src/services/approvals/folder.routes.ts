@@ -58,7 +58,7 @@ export function batchSigningRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {
     messages: 'decision',
     keyOf: () => 'decision.folder',
-    above: (_, t) => [{label: t('decision.nav'), href: inboxListPath('proposed')}],
+    above: (_, t) => [{label: t('decision.navPaper'), href: inboxListPath('paper')}],
   })('folder', {
     path: batchSigningPath,
     load: (ctx: Ctx) => loadFolder(ctx, deps),
@@ -91,7 +91,7 @@ export function batchSigningRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const nothingChosen = {location: inboxListPath('proposed'), flash: {key: 'decision.folder.nothing'}}
+const nothingChosen = {location: inboxListPath('paper'), flash: {key: 'decision.folder.nothing'}}
 
 /**
  * Loads the open approval requests that the user selected for signing together in one paper folder. Confidential
@@ -205,7 +205,7 @@ async function printFolder(ctx: Ctx, deps: Deps): Promise<void> {
   const cover = {
     title: 'แฟ้มเสนอ',
     crumbs: [],
-    back: inboxListPath('proposed'),
+    back: inboxListPath('paper'),
     papers: readable.map(({title}) => title),
   }
   const left = {

@@ -10,8 +10,8 @@ import {countWaitingRequests, listWaitingRequests} from './inbox.store.ts'
  */
 export async function buildSignatureBriefing({db, modules}: Deps, {ability}: Caller): Promise<BriefingContribution[]> {
   const [{count}, rows, kinds] = await Promise.all([
-    countWaitingRequests(db, ability, 'decide'),
-    listWaitingRequests(db, ability, 'decide', null),
+    countWaitingRequests(db, ability),
+    listWaitingRequests(db, ability, null),
     loadApprovalKinds(modules),
   ])
   const isSecret = (matter: string, id: string) => kinds.get(matter)?.secrecy ?? kinds.get(matter)?.isSecret?.(db, id)

@@ -1,11 +1,10 @@
-// The lists of approval requests: awaiting the user, submitted by the user's office, signed by the user, and to be
-// recorded from paper.
+// The lists of approval requests: awaiting the user, submitted by the user's office, and signed by the user.
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {buildPager, pageHead, withQuery} from '#web'
 import type {RequestedApproverAction} from './approval-request.ts'
 import {approvalOutcomeBadgeTones, decisionStateBadge, signerChangesBadge} from './decision.page.ts'
-import {batchSigningPath, decisionPath, decisionsPath, type loadApprovalKinds} from './decision.ts'
+import {decisionPath, decisionsPath, type loadApprovalKinds} from './decision.ts'
 import {inboxPageSize} from './inbox.store.ts'
 import type {DecisionTable, StepOutcome} from './tables.ts'
 
@@ -27,7 +26,7 @@ export type InboxRow = Pick<DecisionTable, 'id' | 'matter' | 'title' | 'state' |
 }
 
 type InboxPageData = {
-  name: InboxListName
+  name: Exclude<InboxListName, 'paper'>
   rows: InboxRow[]
   read: ReadonlySet<string>
   kinds: Awaited<ReturnType<typeof loadApprovalKinds>>
@@ -37,22 +36,17 @@ type InboxPageData = {
   counted: number | null
 }
 
-export function inboxPage(
-  {name, rows, read, kinds, after, counted}: InboxPageData,
-  {ability, actor}: Caller,
-  t: Translate,
-) {
-  const title = t(name === 'paper' ? 'decision.navPaper' : 'decision.nav')
+export function inboxPage({name, rows, read, kinds, after, counted}: InboxPageData, caller: Caller, t: Translate) {
+  const title = t('decision.nav')
   const page = rows.slice(0, inboxPageSize)
   const last = page.at(-1)
   const path = inboxListPath(name)
   const next = page.length < rows.length && last ? withQuery(path, {after: last.stepId ?? last.id}) : null
-  const inFolder = name === 'proposed' || name === 'paper' ? page.filter(({state}) => state === 'open') : []
   const whole = after === null && next === null
   return {
     ...pageHead(title),
     lead: t(`decision.list.${name}Lead`),
-    tabs: buildTabs(name, ability, actor, t),
+    tabs: buildInboxTabs(name, caller, t),
     tabsLabel: title,
     stateLabel: t(name === 'waiting' ? 'decision.list.asked' : 'decision.list.state'),
     items: page.map((row) => buildInboxItem(row, name, read, kinds, t)),
@@ -60,18 +54,13 @@ export function inboxPage(
     total: counted ?? (whole ? page.length : null),
     pager: buildPager(after === null ? null : path, next),
     sign: name === 'waiting' && page.length > 1 ? {action: `${decisionsPath}/signatures`, submission: newId()} : null,
-    folder:
-      inFolder.length > 1
-        ? {record: batchSigningPath, print: name === 'proposed' ? `${batchSigningPath}/print` : null}
-        : null,
     empty: {why: t(`decision.list.${name}None`), todo: t(`decision.list.${name}NoneTodo`), action: null},
   }
 }
 
-function buildTabs(current: InboxListName, ability: Caller['ability'], actor: Caller['actor'], t: Translate) {
+export function buildInboxTabs(current: InboxListName, {ability, actor}: Caller, t: Translate) {
   const shown = (name: InboxListName) => {
-    if (name === 'paper') return canSome(ability, 'record', 'DecisionStep')
-    if (name === 'proposed') return actor.kind === 'account'
+    if (name === 'paper' || name === 'proposed') return actor.kind === 'account'
     return canSome(ability, 'decide', 'DecisionStep')
   }
   return inboxListNames
@@ -98,7 +87,6 @@ function buildInboxItem(
     since: row.sinceOn,
     badge: buildRowBadge(row, list, t),
     signedOn: row.signedOn ?? null,
-    isOpen: row.state === 'open',
     onPaper: row.onPaper === 1,
     read: read.has(row.id),
   }

@@ -56,21 +56,26 @@ const currentSteps = cachedQuery((db: Reader, {rows, after}: {rows: SqlCondition
     .limit(sql.lit(inboxPageSize + 1)),
 )
 
-/** Requests that wait for this reader to decide, or to record what was signed on paper; the oldest first. */
-export const listWaitingRequests = (db: Reader, ability: Ability, action: 'decide' | 'record', after: string | null) =>
-  currentSteps(db, {rows: visible(ability, action, 'DecisionStep', 'step'), after: after ?? undefined})
+/** Requests that wait for this reader to decide; the oldest first. */
+export const listWaitingRequests = (db: Reader, ability: Ability, after: string | null) =>
+  currentSteps(db, {rows: visible(ability, 'decide', 'DecisionStep', 'step'), after: after ?? undefined})
 
-const allCurrentSteps = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const selectCurrentSteps = (db: Reader) =>
   db
     .selectFrom('decisionStep as step')
     .innerJoin('decision', 'decision.id', 'step.decisionId')
     .select(['decision.id', 'decision.matter', 'decision.subjectId', 'decision.title', 'decision.proposedByName'])
-    .select(['decision.proposedOn', 'step.sinceOn', 'step.since'])
+    .select(['decision.proposedOn', 'step.office', 'step.kind', 'step.sinceOn', 'step.since'])
     .where('step.state', '=', 'current')
-    .where(rows)
-    .orderBy('step.since')
-    .orderBy('step.id'),
+
+const allCurrentSteps = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  selectCurrentSteps(db).where(rows).orderBy('step.since').orderBy('step.id'),
 )
+
+export const listOpenOfficeRequests = (db: Reader, ability: Ability) =>
+  selectCurrentSteps(db)
+    .where(preventIndexUse(ownRequestsCondition(db, ability)))
+    .execute()
 
 /** Lists the user's whole inbox without paging, oldest first, so that one query gives both the count and the titles. */
 export const listAllWaitingRequests = (db: Reader, ability: Ability, action: 'decide' | 'record') =>
@@ -89,8 +94,8 @@ const waitingCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .where(rows),
 )
 
-export async function countWaitingRequests(db: Reader, ability: Ability, action: 'decide' | 'record') {
-  const [row = emptyRequestCount] = await waitingCount(db, {rows: visible(ability, action, 'DecisionStep', 'step')})
+export async function countWaitingRequests(db: Reader, ability: Ability) {
+  const [row = emptyRequestCount] = await waitingCount(db, {rows: visible(ability, 'decide', 'DecisionStep', 'step')})
   return row
 }
 

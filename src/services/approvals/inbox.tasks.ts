@@ -82,7 +82,12 @@ export const inboxTasks: TaskLoader = async (deps, {ability, actor}) => {
       notice: 'returned',
       ...news(returned),
     }),
-    ...task('open', open.count, inboxListPath('proposed'), {about: about('open'), tone: 'info', kind: 'note'}),
+    // Today omits a note that only repeats a menu entry. This one adds the count, so it links to a place on that page.
+    ...task('open', open.count, `${inboxListPath('paper')}#documents`, {
+      about: about('open'),
+      tone: 'info',
+      kind: 'note',
+    }),
   ]
 }
 

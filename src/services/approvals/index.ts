@@ -80,6 +80,7 @@ export {
 } from './office-authority.ts'
 export {loadLetterhead, loadOfficeNames} from './office-names.ts'
 export {recordCurrentStepFromPaper} from './on-paper.actions.ts'
+export type {WaitingDocument} from './out-for-signature.ts'
 export {authoredRequestsCondition, buildRequestRecordIdFilter} from './own-requests.store.ts'
 export {listEligibleSigners, type OfficeHolder, type OfficeHolderQuery} from './paper-signers.ts'
 export {buildMemorandumModel} from './print.page.ts'

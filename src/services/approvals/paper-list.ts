@@ -1,5 +1,4 @@
-// Builds the links on the 'Record from paper' page, from which users enter paper documents. The page's list of approval
-// requests awaiting a signature is built elsewhere.
+// Builds the links below the list of what is out for signature, from which users enter other paper documents.
 import {
   type Ability,
   type Action,
@@ -11,7 +10,7 @@ import {
   type Subject,
   type Translate,
 } from '#core'
-import {collectAvailableTasks, expandTaskItems} from '#services/tasks'
+import {collectAvailableTasks} from '#services/tasks'
 
 /**
  * A link to a form that records a type of paper document at any time. With `choosesRecord`, `href` leads to a list in
@@ -40,14 +39,13 @@ export const canRecordAnyActionFromPaper = (deps: Pick<Deps, 'modules'>, ability
   canSome(ability, 'record', 'DecisionStep') || listAllowedForms(deps, ability).length > 0
 
 /**
- * Lists the records of all modules that await a signed document, and the forms with which the user may record other
+ * Lists the tasks that ask for an outcome from paper, such as that of a meeting, and the forms with which the user may record other
  * documents from paper.
  */
 export async function listPaperEntryOptions(deps: Deps, caller: Caller, t: Translate) {
   const {tasks} = await collectAvailableTasks(deps, caller)
   return {
     waiting: tasks
-      .flatMap(expandTaskItems)
       .filter(({isFromPaper}) => isFromPaper)
       .map(({label, verb = label, about, href, form = href, count}) => ({
         label: t(verb.key, verb.values),

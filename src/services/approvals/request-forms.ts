@@ -120,7 +120,7 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
   const entitled = step ? await findSigningAuthority(deps, deps.db, caller.actor, step) : null
   const isDeparted = entitled !== null && (await hasDeparted(deps, deps.db, entitled, today))
   const mine = isDeparted ? null : entitled
-  const next = entitled ? undefined : (await listWaitingRequests(deps.db, caller.ability, 'decide', null))[0]
+  const next = entitled ? undefined : (await listWaitingRequests(deps.db, caller.ability, null))[0]
   const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
   const subjects = kind && selectReadableIds(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
   const {results, doubt, differences} = await loadApprovalRequestWarnings(deps, caller, decision, {

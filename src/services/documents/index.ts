@@ -31,7 +31,7 @@ export {estimateTextWidthInLetters} from './column-widths.ts'
 export {applyWording} from './draft/apply-choices.ts'
 export {findStatedSignerId, pickDocumentSigner} from './draft/chosen-signer.ts'
 export {chooseDocumentSigner} from './draft/draft.actions.ts'
-export {findLastSignerChoice} from './draft/draft.store.ts'
+export {clearPrintout, findLastSignerChoice} from './draft/draft.store.ts'
 export {copyLetterFieldChanges, loadLetterFieldChanges, resetLetterFields} from './draft/letter-changes.ts'
 export {
   compareSubmittedWithPrintout,
@@ -104,6 +104,7 @@ export type {
   NamedEntity,
 } from './template.ts'
 export {nullIfRefused} from './template.ts'
+export {listUnsignedLetters, maxDaysOutForSignature, type UnsignedLetter} from './unsigned-letters.ts'
 export {
   fillRestrictedPassagesInModel,
   mapStrings,

@@ -82,6 +82,9 @@ export type DocumentDraftTable = {
   printedSignerId: string | null
   /** The `hashDocumentText` of the latest copy for signing, until that draft is archived. */
   printedHash: string | null
+  /** When the draft was last printed for signing. It is out for signature while it has a `printedHash`. */
+  copyPrintedAt: string | null
+  copyPrintedOn: Day | null
 }
 
 /**

@@ -42,6 +42,8 @@ export type DocumentAuthorAccess = {
   record: {subject: string; subjectId: string; unitId: string | null}
   /** The page that shows the document. */
   href: string
+  /** The form that records the signature of the printed draft. Without it, the draft's `back` page is offered. */
+  signatureForm?: string | undefined
   /**
    * Whether the document's wording can be edited.
    * - `draft`: it can be edited freely.

@@ -8,7 +8,7 @@ import type {Day} from '#thai'
 export type TaskTone = 'due' | 'breached' | 'info' | 'neutral'
 
 /** One of the records included in a task's `count`. */
-export type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'tone' | 'isFromPaper' | 'duty' | 'record'> & {
+export type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'tone' | 'duty' | 'record'> & {
   about: Message
   form: string
 }
@@ -58,8 +58,8 @@ export type Task = {
    */
   items?: TaskItem[]
   /**
-   * True if the task asks the user to enter something that was done on paper. Such tasks are listed on the 'Record from
-   * paper' page.
+   * True if the task asks the user to enter an outcome from paper, other than a signature. Such tasks are listed below
+   * the documents that are out for signature.
    */
   isFromPaper?: boolean
   /**

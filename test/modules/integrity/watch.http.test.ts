@@ -144,7 +144,7 @@ test('after a password is set through a link, the account sees no docket or appr
   const paper = (await page()).waiting[0].decision
   const taker = await takeOverAccount(admin, member)
   t.deepEqual([await statusOf(taker, address), await statusOf(taker, paper)], [404, 404])
-  for (const path of ['/', '/decisions/proposed', '/trail'])
+  for (const path of ['/', '/decisions/proposed', '/decisions/paper', '/trail'])
     for (const who of [taker, admin])
       t.notRegex(
         (await who.get(path)).text,

@@ -35,7 +35,7 @@ async function folder(t: ExecutionContext) {
 
 test('several approval requests are printed as one file, and their signatures are recorded together with one scan', async (t) => {
   const {clerk, papers, query, send, states} = await folder(t)
-  t.truthy((await readApprovalPage(clerk, '/decisions/proposed')).folder)
+  t.truthy((await readApprovalPage(clerk, '/decisions/paper')).folder)
   const {text} = await clerk.client.get(`/decisions/folder/print?${query}`)
   t.is(text.match(/บันทึกข้อความ/g)?.length, 2)
   const word = await readWordXml(await buildWordFile(parseDocumentHtml(text), 'แฟ้ม'))

@@ -33,7 +33,7 @@ test('a submitter needs a scan to record the decision on their own request, and 
   const front = await office.staff('front-office', 'หน้าห้อง')
   const signedOn = '15/1/2570'
   const own = await office.proposed({by: front})
-  t.is((await readApprovalPage(front, '/decisions/paper')).total, 0)
+  t.like((await readApprovalPage(front, '/decisions/paper')).items, [{href: own, request: {isOwn: true}}])
   const pen = {outcome: 'approve', signer: office.governor, signedOn}
   t.regex((await postPaperSignature(office, front, own, pen, null)).text, /โปรดแนบภาพสแกน/)
   t.is((await postPaperSignature(office, front, own, pen)).status, 303)

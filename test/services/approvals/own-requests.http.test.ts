@@ -17,8 +17,8 @@ type Office = Awaited<ReturnType<typeof setUpAgreementOffice>>
 async function passesToSuccessor(t: ExecutionContext, {deps, hr, chief, staff}: Office, paper: string) {
   const has = async ({client}: TestPersonWithClient) => [
     (await client.get(`${paper}/paper`)).status === 200,
-    (await client.get('/decisions/proposed')).text.includes(paper),
-    (await client.get('/')).text.includes('/decisions/proposed'),
+    (await client.get('/decisions/paper')).text.includes(paper),
+    (await client.get('/')).text.includes('/decisions/paper#documents'),
   ]
   t.deepEqual(await has(hr), [true, true, true])
   await replaceAccountRoles(deps, hr.accountId)

@@ -31,7 +31,7 @@ async function proposedOrder(t: ExecutionContext, {route = 'governor', showsPay 
 }
 
 const isOnToday = async ({client}: TestPersonWithClient) =>
-  (await client.getJson('/')).text.includes('/decisions/proposed')
+  /\/decisions\/(proposed|paper#documents)/.test((await client.getJson('/')).text)
 
 test('access to a pending approval request passes from the former head of HR to the successor', async (t) => {
   const {deps, as, hr, paper, approve} = await proposedOrder(t)
@@ -41,7 +41,7 @@ test('access to a pending approval request passes from the former head of HR to 
     t.is((await hr.client.get(paper + end)).status, 404, end)
     t.is((await successor.client.get(paper + end)).status, 200, end)
   }
-  for (const path of ['/decisions/proposed', '/trail']) {
+  for (const path of ['/decisions/proposed', '/decisions/paper', '/trail']) {
     t.notRegex((await hr.client.get(path)).text, /ขออนุมัติออกคำสั่ง/)
     t.regex((await successor.client.get(path)).text, /ขออนุมัติออกคำสั่ง/)
   }

@@ -55,7 +55,12 @@ export const invitationTemplate: DocumentTemplate = {
   async requireAuthor(_, db, {ability}, id) {
     const row = await meetings.require(db, ability, id, 'edit')
     const stage = row.state === 'draft' ? 'draft' : isPostponementLetterPending(row) ? 'unsigned' : 'frozen'
-    return {record: toMeetingRecordRef(row), href: invitationPath(id), stage}
+    return {
+      record: toMeetingRecordRef(row),
+      href: invitationPath(id),
+      signatureForm: `${meetingPath(id)}/notice`,
+      stage,
+    }
   },
   recordNumber: recordPostponementNumber,
   unkept: unarchivedDocumentsQuery('invitation', 'meeting', 'noticeSentOn'),

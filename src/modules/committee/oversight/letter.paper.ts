@@ -14,7 +14,13 @@ import {findSeatHolderName} from '../committee/chair.ts'
 import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {agencyHeadLabel} from './letter.page.ts'
 import {findLetterWithProject, type LetterWithProject} from './letter.store.ts'
-import {isDraftLetter, type LetterWithDocument, letterDocumentKind, letterPrintPath} from './letter.ts'
+import {
+  isDraftLetter,
+  type LetterWithDocument,
+  letterDocumentKind,
+  letterPrintPath,
+  oversightLetterPath,
+} from './letter.ts'
 import {oversightProjects} from './oversight.store.ts'
 import {projectPath, projectSubject} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
@@ -101,6 +107,7 @@ export const oversightLetterTemplate: DocumentTemplate = {
     return {
       record: {subject: projectSubject, subjectId: letter.projectId, unitId},
       href: letterPrintPath(letter),
+      signatureForm: oversightLetterPath(letter),
       stage: isDraftLetter(letter) && committee.closedOn === null ? 'draft' : 'frozen',
     }
   },

@@ -93,6 +93,7 @@ export const resolutionLetterTemplate: DocumentTemplate = {
     return {
       record: {subject: resolutionSubject, subjectId: letter.resolutionId, unitId},
       href: `${resolutionLetterPath(letter)}/print`,
+      signatureForm: resolutionLetterPath(letter),
       stage: letter.sentOn === null ? 'draft' : 'frozen',
     }
   },

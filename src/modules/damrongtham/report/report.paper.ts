@@ -193,6 +193,7 @@ export const defineReportTemplate = (kind: ReportDocumentKind, replaced?: SentRe
     return {
       record: {subject: centreReportingSubject, subjectId: unitId, unitId},
       href: `${href}&view=today`,
+      signatureForm: centreReportPath(period, '/sending'),
       stage: 'draft',
     }
   },

@@ -1,7 +1,7 @@
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
+import {archiveSignedDocument, clearPrintout, type SignedOriginalScanInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {allocateOutgoingLetterNumber} from '../letter-number.ts'
 import {findOpeningBalanceMismatch} from './opening-balance.ts'
@@ -123,4 +123,12 @@ export async function recordPaperReport(
   if (!remove)
     await paperCentreReportWriter.put(tx, earlier, {...sent, unitId, period: reportPeriodKey(period)}, 'recorded')
   else if (earlier) await paperCentreReportWriter.remove(tx, earlier)
+  if (remove) return
+  // The printed drafts of this period are no longer out for signature.
+  for (const kind of reportDocumentKinds)
+    await clearPrintout(
+      tx.db,
+      {kind: defineReportTemplate(kind).name, subjectId: centreReportDraftId(period)},
+      'printedHash',
+    )
 }

@@ -18,7 +18,7 @@ import {type DutyTable, dutyPath, dutySubject} from '../duty.ts'
 import {buildDutySheet} from '../evidence/live.ts'
 import {readEthicsDocumentState} from './document-state.ts'
 import {findEthicsYear, readPlannedActivities} from './ethics.store.ts'
-import {type EthicsDocumentKind, ethicsDocumentDefinitions} from './ethics.ts'
+import {type EthicsDocumentKind, ethicsDocumentDefinitions, ethicsYearPath} from './ethics.ts'
 import {buildEthicsPlanTable, serialiseEthicsPlan} from './plan.ts'
 import {buildEthicsReport} from './report.ts'
 
@@ -81,7 +81,12 @@ export const buildEthicsAuthorGuard =
     if (duty.kind !== 'ethics' || duty.destroyedOn) throw notFound()
     const isDraft = !duty.closedOn && (await readEthicsDocumentState(db, id, kind)).state === 'draft'
     const record = {subject: dutySubject, subjectId: id, unitId: duty.unitId}
-    return {record, href: dutyPath(id), stage: isDraft ? 'draft' : 'frozen'}
+    return {
+      record,
+      href: dutyPath(id),
+      signatureForm: `${ethicsYearPath(id)}/${kind}/from-paper`,
+      stage: isDraft ? 'draft' : 'frozen',
+    }
   }
 
 const defineTemplate = (kind: EthicsDocumentKind): DocumentTemplate => ({

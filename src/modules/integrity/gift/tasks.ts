@@ -1,6 +1,7 @@
 // The tasks of gift declarations. The next step has a deadline if the gift is above the customary limit.
-import {type Action, type Caller, can, type Deps} from '#core'
+import {type Action, type Caller, can, canSome, type Deps} from '#core'
 import {formatResultKey, listRuleDeadlines} from '#modules/compliance'
+import type {WaitingDocument} from '#services/approvals'
 import {
   audienceWithPermission,
   defineDeadlineSource,
@@ -24,7 +25,7 @@ const buildGiftTask = (gift: GiftTable, key: string, form?: string): Task => ({
   about: {key: 'gift.task.about', values: {reporter: gift.reporter, what: giftName(gift)}},
   href: giftPath(gift.id),
   cameOn: gift.decidedOn ?? gift.sentUpOn ?? gift.reportedOn,
-  ...(form && {form: `${giftPath(gift.id)}/${form}`, isFromPaper: form === 'paper-decision'}),
+  ...(form && {form: `${giftPath(gift.id)}/${form}`}),
   ...(key === 'decide' && {notice: key, kind: 'request'}),
 })
 
@@ -43,6 +44,18 @@ function listStepTasks({ability}: Caller, gift: GiftTable, hasDeadline: boolean)
   if (may('decide')) return task('decide', 'decision')
   if (!(hasDeadline || gift.ofGovernor === 1) || !may('record')) return []
   return gift.ofGovernor === 1 && !gift.sentUpOn ? task('sendUp') : task('answer', 'paper-decision')
+}
+
+export async function listGiftsAwaitingRuling(deps: Deps, caller: Caller): Promise<WaitingDocument[]> {
+  if (!canSome(caller.ability, 'record', giftSubject)) return []
+  return (await listGiftsWithDeadlines(deps)).flatMap(({gift, deadline}) => {
+    const form = `${giftPath(gift.id)}/paper-decision`
+    const [task] = listStepTasks(caller, gift, deadline !== undefined && !isGiftReportIncomplete(gift))
+    if (task?.form !== form || !task.about) return []
+    const at = gift.ofGovernor === 1 ? 'gift.withSuperior' : 'decision.office.governor'
+    const since = gift.sentUpOn ?? gift.reportedOn
+    return {id: gift.id, title: task.about, kind: 'gift.one', at, since, awaits: 'signature', href: task.href, form}
+  })
 }
 
 const giftReaders = audienceWithPermission('read', giftSubject)

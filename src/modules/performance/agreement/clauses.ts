@@ -79,5 +79,10 @@ export const requireAgreementAuthor: DocumentAuthorGuard = async (_, db, {abilit
   const row = await agreements.require(db, ability, id, 'propose')
   if (!mayRewordAgreement(ability, row)) throw forbidden()
   const record = {subject: agreementSubject, subjectId: id, unitId: row.unitId}
-  return {record, href: `${agreementPath(id)}/print`, stage: row.state === 'draft' ? 'draft' : 'frozen'}
+  return {
+    record,
+    href: `${agreementPath(id)}/print`,
+    signatureForm: `${agreementPath(id)}/from-paper`,
+    stage: row.state === 'draft' ? 'draft' : 'frozen',
+  }
 }

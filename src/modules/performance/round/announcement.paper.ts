@@ -28,6 +28,7 @@ export const requireRoundAnnouncementAuthor: DocumentAuthorGuard = async (_, db,
   return {
     record: toAppraisalRoundRecordRef(round),
     href: `${roundPath(id)}/print`,
+    signatureForm: `${roundPath(id)}/from-paper`,
     stage: round.state === 'draft' ? 'draft' : 'frozen',
   }
 }

@@ -149,7 +149,12 @@ export const certificateTemplate = (signerId?: string): DocumentTemplate => ({
     const {officialId, unitId, state} = orNotFound(await findVisibleCertificate(db, ability, id))
     if (!can(ability, 'issue', 'Certificate', {id: officialId, unitId})) throw forbidden()
     const record = {subject: 'Certificate', subjectId: id, unitId}
-    return {record, href: certificatePrintPath(id), stage: state === 'waiting' ? 'draft' : 'frozen'}
+    return {
+      record,
+      href: certificatePrintPath(id),
+      signatureForm: `${certificatesPath}/${id}/issue`,
+      stage: state === 'waiting' ? 'draft' : 'frozen',
+    }
   },
   // Older certificates need no archiving, because they are shown from the text stored in their record.
   unkept: async () => [],

@@ -41,12 +41,20 @@ function natureOf({kinds, nature, persons}: BreachTable): string {
 export const breachPrintPages = {notice: 'notice', supplement: 'notice?draft=supplement', telling: 'telling'}
 
 const authorOf =
-  (page: string, stageOf: (row: BreachTable) => DocumentAuthorAccess['stage']): DocumentAuthorGuard =>
+  (
+    name: keyof typeof breachPrintPages,
+    stageOf: (row: BreachTable) => DocumentAuthorAccess['stage'],
+  ): DocumentAuthorGuard =>
   async (_, db, {ability}, id) => {
     const row = await breaches.require(db, ability, id, 'edit')
     if (row.destroyedOn) throw notFound()
     const record = {subject: breachSubject, subjectId: id, unitId: row.unitId}
-    return {record, href: `${breachPath(id)}/papers/${page}`, stage: stageOf(row)}
+    return {
+      record,
+      href: `${breachPath(id)}/papers/${breachPrintPages[name]}`,
+      signatureForm: `${breachPath(id)}/${name}`,
+      stage: stageOf(row),
+    }
   }
 
 /**
@@ -103,7 +111,7 @@ export const breachNoticeTemplate: DocumentTemplate = {
     const row = await breachById(db, id)
     return row ? drawNotice(deps, db, row, null) : null
   },
-  requireAuthor: authorOf(breachPrintPages.notice, ({notifiedAt}) => (notifiedAt ? 'frozen' : 'draft')),
+  requireAuthor: authorOf('notice', ({notifiedAt}) => (notifiedAt ? 'frozen' : 'draft')),
   unkept: async () => [],
 }
 
@@ -118,7 +126,7 @@ export const breachSupplementDraftTemplate: DocumentTemplate = {
     const row = await breachById(db, id)
     return row?.notifiedAt ? drawNotice(deps, db, {...row, letter: null, lastSentOn: null}, row.notifiedAt) : null
   },
-  requireAuthor: authorOf(breachPrintPages.supplement, () => 'draft'),
+  requireAuthor: authorOf('supplement', () => 'draft'),
   unkept: async () => [],
 }
 
@@ -158,6 +166,6 @@ export const dataSubjectNotificationTemplate: DocumentTemplate = {
       optional: {เรื่อง: row.title, วันเวลาที่ทราบเหตุ: dayAndTime(row.knownAt)},
     })
   },
-  requireAuthor: authorOf(breachPrintPages.telling, ({toldOn}) => (toldOn ? 'unsigned' : 'frozen')),
+  requireAuthor: authorOf('telling', ({toldOn}) => (toldOn ? 'unsigned' : 'frozen')),
   unkept: async () => [],
 }

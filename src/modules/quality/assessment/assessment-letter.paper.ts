@@ -80,7 +80,12 @@ export const assessmentResultsLetterTemplate: DocumentTemplate = {
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, sentOn} = await assessments.require(db, ability, id, 'edit')
     const record = {subject: assessmentSubject, subjectId: id, unitId}
-    return {record, href: `${assessmentPath(id)}/letter`, stage: sentOn === null ? 'draft' : 'frozen'}
+    return {
+      record,
+      href: `${assessmentPath(id)}/letter`,
+      signatureForm: `${assessmentPath(id)}/sending`,
+      stage: sentOn === null ? 'draft' : 'frozen',
+    }
   },
   unkept: unarchivedDocumentsQuery(assessmentLetterKind, 'qualityAssessment', 'sentOn'),
 }

@@ -17,7 +17,13 @@ import {linesOfRound} from '../line/line.store.ts'
 import {parseSalaryFactsFromPersonnelFile} from '../line/line.ts'
 import {parsePoolRatesAndReserve} from '../pool/pool.ts'
 import {listRoundPools, roundById, salaryRoundEntity} from '../round/round.store.ts'
-import {isEmployeeRound, parseRoundGrades, roundPublicationPrintPath, salaryRoundDates} from '../round/round.ts'
+import {
+  isEmployeeRound,
+  parseRoundGrades,
+  roundPath,
+  roundPublicationPrintPath,
+  salaryRoundDates,
+} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
 /**
@@ -110,7 +116,12 @@ export const increaseRatesAnnouncementTemplate: DocumentTemplate = {
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, publishedOn} = await salaryRoundEntity.require(db, ability, id, 'edit')
     const record = {subject: 'SalaryRound', subjectId: id, unitId}
-    return {record, href: roundPublicationPrintPath(id), stage: publishedOn === null ? 'draft' : 'frozen'}
+    return {
+      record,
+      href: roundPublicationPrintPath(id),
+      signatureForm: `${roundPath(id)}/publication`,
+      stage: publishedOn === null ? 'draft' : 'frozen',
+    }
   },
   unkept: unarchivedDocumentsQuery('salary-percentages', 'salaryRound', 'publishedOn'),
 }

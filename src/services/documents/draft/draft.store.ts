@@ -45,6 +45,8 @@ const blank = {
   printedId: null,
   printedSignerId: null,
   printedHash: null,
+  copyPrintedAt: null,
+  copyPrintedOn: null,
 }
 
 export async function saveDocumentDraft(db: Writer, {kind, subjectId}: DocumentAddress, changes: Changes) {

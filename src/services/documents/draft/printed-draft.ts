@@ -95,10 +95,12 @@ export async function notePrintedDraft(
   const printedSignerId = signer?.id ?? null
   if (signer && sheet && isCleanCopyRequested(ctx)) await notePrintedSignature(ctx, deps, address, unitId, signer)
   const firstPrint = wording && !printedId ? {wordingKind: wording.kind, printedId: newId()} : null
-  const before = (await findDocumentDraft(deps.db, address)) ?? {printedSignerId: null, printedHash: null}
-  const printedHash = sheet && isCleanCopyRequested(ctx) ? hashSheet(deps, sheet) : before.printedHash
-  const newText = printedHash === before.printedHash ? null : {printedHash}
-  if (firstPrint || printedSignerId !== before.printedSignerId || newText)
-    await savePrintout(ctx, deps, address, {unitId, printedSignerId, ...newText, ...firstPrint})
+  const before = (await findDocumentDraft(deps.db, address)) ?? {printedSignerId: null}
+  const copy =
+    sheet && isCleanCopyRequested(ctx)
+      ? {printedHash: hashSheet(deps, sheet), copyPrintedAt: deps.clock.now(), copyPrintedOn: deps.clock.today()}
+      : null
+  if (firstPrint || printedSignerId !== before.printedSignerId || copy)
+    await savePrintout(ctx, deps, address, {unitId, printedSignerId, ...copy, ...firstPrint})
   return wording && printedId ? listNewerDefaultNotes(ctx, deps, address, wording, printedId) : []
 }

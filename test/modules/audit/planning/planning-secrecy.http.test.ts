@@ -63,6 +63,7 @@ test('auditees cannot learn of draft plans or risks through any page, list, hist
     '/decisions',
     '/decisions/signed',
     '/decisions/proposed',
+    '/decisions/paper',
     '/compliance',
     '/compliance/results',
     '/audit',

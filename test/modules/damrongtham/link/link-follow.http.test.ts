@@ -166,6 +166,7 @@ test('a referral letter’s content is hidden everywhere once its petition is ha
     '/',
     '/damrongtham/links?show=all',
     '/decisions/proposed',
+    '/decisions/paper',
     '/decisions/signed',
     '/trail',
     '/compliance',

@@ -144,6 +144,7 @@ export const auditNoticeLetter: DocumentTemplate = {
     return {
       record: buildEngagementEventSubject(engagement),
       href: `${engagementPath(id)}/notice/print`,
+      signatureForm: `${engagementPath(id)}/notice`,
       stage: isDraft ? 'draft' : 'frozen',
     }
   },

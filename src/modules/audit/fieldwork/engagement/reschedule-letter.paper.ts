@@ -99,6 +99,7 @@ export const rescheduleLetter = (entry?: DistributionTable): DocumentTemplate =>
     return {
       record: buildEngagementEventSubject(engagement),
       href: `${rescheduleLetterPath(id)}/print`,
+      signatureForm: rescheduleLetterPath(id),
       stage: isDraft ? 'draft' : 'frozen',
     }
   },

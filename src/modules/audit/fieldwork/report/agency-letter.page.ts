@@ -11,10 +11,10 @@ import {
   isFirstAgencyLetter,
   listDraftLetters,
   listResultLetters,
+  resultLetterFormPath,
   resultLetterPrintPath,
-  resultLetterSendingPath,
 } from './agency-letter.ts'
-import {distributionPath, type IssuedDocumentKind} from './distribution.ts'
+import type {IssuedDocumentKind} from './distribution.ts'
 
 /** `entryId` is the letter's entry in the distribution list, once it has been sent. */
 type AgencyDocument = {
@@ -53,12 +53,9 @@ export async function loadAgencyDocuments(
       })
     }),
     report: results.map((letter) => {
-      const form = isFirstAgencyLetter(letter)
-        ? `${distributionPath(engagement.id)}/report/new`
-        : resultLetterSendingPath(letter)
       return toRow(letter, {
         print: resultLetterPrintPath(letter),
-        record: works && !letter.entry && form,
+        record: works && !letter.entry && resultLetterFormPath(letter),
       })
     }),
     'follow-up-report': results

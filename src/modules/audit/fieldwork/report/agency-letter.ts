@@ -16,6 +16,7 @@ import {formatNoticeReference} from '../engagement/notice.page.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
 import {buildControlGapLetterSection} from '../matrix/matrix.paper.ts'
 import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
+import {distributionPath} from './distribution.ts'
 import {
   findLetterEngagementId,
   listDistributions,
@@ -52,6 +53,10 @@ export const draftLetterSendingPath = letterPath('draft-letter/sending')
 export const draftLetterCorrectionPath = letterPath('draft-letter/correction')
 export const resultLetterPrintPath = letterPath('letter')
 export const resultLetterSendingPath = letterPath('letter/sending')
+
+/** The form that records a signed result letter. The audited agency's letter is recorded with the report's distribution. */
+export const resultLetterFormPath = (letter: LetterAddress): string =>
+  isFirstAgencyLetter(letter) ? `${distributionPath(letter.engagement.id)}/report/new` : resultLetterSendingPath(letter)
 
 /** Formats a letter's reference to the audit notice, which only the audited agency has received. */
 export const formatLetterReference = ({engagement, agencyId}: AgencyLetter, office: string): string | null =>

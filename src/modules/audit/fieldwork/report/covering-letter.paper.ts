@@ -32,6 +32,7 @@ import {
   listResultLetters,
   loadLetterControlGaps,
   type ResultLetter,
+  resultLetterFormPath,
   resultLetterPrintPath,
 } from './agency-letter.ts'
 import {listEngagementReports} from './report.store.ts'
@@ -185,6 +186,7 @@ export const coveringLetter: DocumentTemplate = {
     return {
       record: buildEngagementEventSubject(engagement),
       href: resultLetterPrintPath({id, engagement}),
+      signatureForm: resultLetterFormPath({id, engagement}),
       stage: isDraft ? 'draft' : 'frozen',
     }
   },

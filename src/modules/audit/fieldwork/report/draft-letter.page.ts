@@ -16,11 +16,12 @@ import {missingFindingParts} from '../../follow-up/finding/finding.ts'
 import {loadChiefAuditorSigning} from '../../letter-signing.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from '../engagement/authorship.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
+import {engagementPath, formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
 import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
 import {
   type AgencyLetter,
   draftLetterPrintPath,
+  draftLetterSendingPath,
   findLetterEngagement,
   findStatedResponseDueDate,
   formatLetterReference,
@@ -101,6 +102,9 @@ export const draftReportLetter: DocumentTemplate = {
     return {
       record: buildEngagementEventSubject(engagement),
       href: draftLetterPrintPath(letter),
+      signatureForm: isFirstAgencyLetter(letter)
+        ? `${engagementPath(id)}/draft-report`
+        : draftLetterSendingPath(letter),
       stage: isDraftLetterUnsent(letter) ? 'draft' : 'frozen',
     }
   },

@@ -40,6 +40,7 @@ export const engagementReportMemo = defineAuditMemorandum({
   subject: 'Engagement',
   namesProposer: true,
   back: engagementReportPath,
+  hasPaperForm: true,
   draw: (db, id) => drawReport(db, id),
   async requireProposer(db, caller, id, deps) {
     const {unitId} = await requireEngagementAuthor(deps, db, caller, id, 'propose')

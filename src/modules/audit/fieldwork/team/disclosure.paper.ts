@@ -66,6 +66,7 @@ export const disclosureMemo: DocumentTemplate = {
     return {
       record: {subject: 'Impairment', subjectId: id, unitId},
       href: disclosurePrintPath(engagement.id, id),
+      signatureForm: `${teamPath(engagement.id)}/impairments/${id}/disclosure`,
       stage:
         isEngagementClosedOrCancelled(engagement) || (await findLastEditionNumber(db, disclosureMemo.name, id)) > 0
           ? 'frozen'

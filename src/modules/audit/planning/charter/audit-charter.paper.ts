@@ -21,6 +21,7 @@ export const charterMemoTemplate = defineAuditMemorandum({
   matter: charterApprovalKindName,
   subject: 'AuditCharter',
   back: charterPath,
+  hasPaperForm: true,
   draw: (db, id) => buildCharterRequest(db, id),
   async requireProposer(db, {ability}, id) {
     const {unitId, state} = await charters.require(db, ability, id, 'propose')

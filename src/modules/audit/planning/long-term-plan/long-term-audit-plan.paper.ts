@@ -30,6 +30,7 @@ export const longTermPlanMemoTemplate = defineAuditMemorandum({
   matter: longTermPlanApprovalKindName,
   subject: 'LongTermAuditPlan',
   back: longTermPlanPath,
+  hasPaperForm: true,
   draw: (db, id) => buildLongTermPlanRequest(db, id),
   async requireProposer(db, {ability}, id) {
     const {unitId, state} = await longTermPlans.require(db, ability, id, 'propose')

@@ -50,6 +50,7 @@ export const annualPlanMemoTemplate = defineAuditMemorandum({
   matter: annualPlanApprovalKindName,
   subject: 'AnnualAuditPlan',
   back: planPath,
+  hasPaperForm: true,
   draw: (db, id) => buildPlanRequest(db, id),
   async requireProposer(db, {ability}, id) {
     const {unitId} = await annualAuditPlans.require(db, ability, id, 'propose')

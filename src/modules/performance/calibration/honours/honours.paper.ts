@@ -16,7 +16,7 @@ import {type AppraisalRoundRow, roundById} from '../../round/round.store.ts'
 import {getRoundScheme} from '../../round/round.ts'
 import {buildTopRatingsPrintout} from './honours.page.ts'
 import {countUnreleasedAppraisals, findTopRatingsAnnouncement, listTopRatedOfficials} from './honours.store.ts'
-import {honoursPrintPath, publishedGrades} from './honours.ts'
+import {honoursPrintPath, honoursPublicationPath, publishedGrades} from './honours.ts'
 
 const defaultText = `
   ตามที่{หน่วยงาน}ได้ดำเนิน{ชื่อการประเมิน}ของ{ผู้รับการประเมิน} {รอบการประเมิน} นั้น
@@ -94,6 +94,7 @@ export const honoursAnnouncementTemplate: DocumentTemplate = {
     return {
       record,
       href: honoursPrintPath(roundId),
+      signatureForm: honoursPublicationPath(roundId),
       stage: (await findTopRatingsAnnouncement(db, roundId)) ? 'frozen' : 'draft',
     }
   },

@@ -107,14 +107,20 @@ const countApproved = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 )
 
 /** Lists the approved orders that await a number, oldest first. */
-export const listOrdersAwaitingNumber = (db: Reader, ability: Ability, limit: number) =>
+export const listOrdersAwaitingNumber = (db: Reader, ability: Ability, limit?: number) =>
   db
     .selectFrom('personnelOrder')
     .selectAll()
+    .select(({selectFrom}) =>
+      selectFrom('decision')
+        .select('closedOn')
+        .whereRef('decision.id', '=', 'personnelOrder.decisionId')
+        .as('approvedOn'),
+    )
     .where(visible(ability, 'read', 'Order', 'personnelOrder'))
     .where('state', '=', 'approved')
     .orderBy('id')
-    .limit(limit)
+    .$if(limit !== undefined, (query) => query.limit(limit ?? 0))
     .execute()
 
 export async function countOrdersAwaitingNumber(db: Reader, ability: Ability): Promise<number> {

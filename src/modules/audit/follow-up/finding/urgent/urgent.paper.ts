@@ -56,7 +56,12 @@ export const urgentLetterTemplate: DocumentTemplate = {
   async requireAuthor(deps, db, caller, id) {
     const finding = await requireFindingAuthor(deps, db, caller, id, 'work')
     const stage = finding.seriousReportedOn === null ? 'draft' : 'frozen'
-    return {record: buildFindingEventSubject(finding), href: urgentLetterPath(id), stage}
+    return {
+      record: buildFindingEventSubject(finding),
+      href: urgentLetterPath(id),
+      signatureForm: `${findingPath(id)}/urgent-report`,
+      stage,
+    }
   },
   unkept: unarchivedDocumentsQuery('serious-finding', 'finding', 'seriousReportedOn'),
 }
