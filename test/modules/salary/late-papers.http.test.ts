@@ -165,6 +165,39 @@ test('issuing a round’s order before the previous round is issued needs confir
   await save(`${order}/issue`, {confirmed: 'none'})
 })
 
+test('a question that was confirmed when a round’s orders were drafted is asked at the signature only if it has changed', async (t) => {
+  const {deps, hr, draft, save, signOnPaper} = await setUpSalaryAmendmentOffice(t)
+  await draft('04')
+  const {round} = await draft('10')
+  await save(`${round}/reopening`, {reason: 'ร่างใหม่'})
+  const asked = await submitWithOverrides(hr, `${round}/orders`, {confirmed: 'none'})
+  t.is(asked.status, 409)
+  t.regex(asked.text, /ยังออกคำสั่งในระบบไม่ครบ/)
+  await save(`${round}/orders`, {confirmed: /name="confirmed" value="(\w+)"/.exec(asked.text)?.[1] ?? ''})
+  const drafts = deps.db.selectFrom('personnelOrder').select('id').where('salaryRoundId', '=', round.slice(-26))
+  const [first, second] = (await drafts.where('state', '=', 'draft').orderBy('id').execute()).map(
+    ({id}) => `/personnel/orders/${id}`,
+  )
+  await signOnPaper(await save(`${first}/proposal`))
+  await save(`${first}/issue`, {confirmed: 'none', together: ''})
+  // The earlier round's orders are now issued, but one of its results needs amending.
+  const earlierId = deps.db.selectFrom('salaryRound').select('id').where('effectiveOn', '=', '2027-04-01')
+  await deps.db.updateTable('salaryRound').set({state: 'ordered'}).where('effectiveOn', '=', '2027-04-01').execute()
+  await deps.db
+    .updateTable('personnelOrder')
+    .set({state: 'applied', issued: 1})
+    .where('salaryRoundId', 'in', earlierId)
+    .execute()
+  await deps.db
+    .updateTable('salaryLine')
+    .set({toAmend: 1, state: 'ordered'})
+    .where('roundId', 'in', earlierId)
+    .execute()
+  const changed = await submitWithOverrides(hr, `${second}/issue`, {confirmed: 'none'})
+  t.is(changed.status, 409)
+  t.regex(changed.text, /ยังมีผลการเลื่อนที่ต้องแก้ไข/)
+})
+
 test('a promotion entered after a transfer with a later date sets the official’s level both before and after the transfer, until the promotion is cancelled', async (t) => {
   const {deps, hr, id, people, ordered} = await setUpSalaryAmendmentOffice(t)
   const {id: officialId} = people.เอก

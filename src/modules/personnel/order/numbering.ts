@@ -1,4 +1,5 @@
 // Numbering an order, on its own form or together with the signatures on paper.
+import {isDeepStrictEqual} from 'node:util'
 import type {Deps, Reader, Translate} from '#core'
 import {type Message, orNotFound} from '#lib'
 import type {RecordNumbering} from '#services/approvals'
@@ -11,7 +12,7 @@ import {
 } from '#services/registers'
 import type {Day} from '#thai'
 import {field} from '#web'
-import {isSalaryAmendment, loadSalaryRoundHooks} from './increase/increase.ts'
+import {isSalaryAmendment, loadSalaryRoundHooks, parseSalaryIncreaseTerms} from './increase/increase.ts'
 import {canDraftOrders} from './order.actions.ts'
 import {type OrderIssueInput, orderIssueFields, orderNumberingMethods} from './order.fields.ts'
 import {loadOrderApprover, orderById} from './order.store.ts'
@@ -26,17 +27,22 @@ export async function buildOrderNumberingOptions(db: Reader, unitId: string, day
 
 type Numbered = Pick<OrderIssueInput, 'manner' | 'number' | 'orderedOn'> & {signerChanges: string | null}
 
+/** Lists the questions about an order's salary round, except those that were confirmed with the same facts at drafting. */
+async function listOpenRoundQuestions(deps: Deps, order: OrderTable): Promise<Message[]> {
+  if (!order.salaryRoundId || isSalaryAmendment(order)) return []
+  const confirmed = parseSalaryIncreaseTerms(order)?.confirmed ?? []
+  const questions = await (await loadSalaryRoundHooks(deps)).questions(deps.db, order.salaryRoundId)
+  return questions.filter((question) => !confirmed.some((each) => isDeepStrictEqual(each, question)))
+}
+
 export async function listOrderIssueQuestions(
   deps: Deps,
   order: OrderTable,
   {manner, number, orderedOn, signerChanges}: Numbered,
 ): Promise<Message[]> {
-  const {salaryRoundId, unitId} = order
-  const register = {provinceId: unitId, code: orderRegisterCode}
+  const register = {provinceId: order.unitId, code: orderRegisterCode}
   return [
-    ...(salaryRoundId && !isSalaryAmendment(order)
-      ? await (await loadSalaryRoundHooks(deps)).questions(deps.db, salaryRoundId)
-      : []),
+    ...(await listOpenRoundQuestions(deps, order)),
     ...(manner === 'external' ? await buildNumberGapWarnings(deps.db, register, Number(number), orderedOn) : []),
     ...(manner === 'next' && number !== null ? [{key: 'order.issue.numberIgnored', values: {number}}] : []),
     ...(signerChanges ? [{key: 'order.issue.appliedAsRecorded'}] : []),

@@ -52,15 +52,13 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
       ...(screenedOn && screening === null ? [buildFieldError('screening', 'form.required')] : []),
     ],
     suggest: (round) => ({cites: isEmployeeRound(round) ? '' : 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552'}),
-    questions: async (round, {screenedOn}) => [
-      ...(!screenedOn && (await hasChangedSinceScreening(deps, round))
-        ? [{key: 'salaryRound.changedSinceScreening'}]
-        : []),
-      ...(await salaryRoundHooks.questions(deps.db, round.id)),
-    ],
+    questions: async (round, {screenedOn}) =>
+      !screenedOn && (await hasChangedSinceScreening(deps, round)) ? [{key: 'salaryRound.changedSinceScreening'}] : [],
     async run(tx, {id}, {cites, funding, screenedOn, screening}) {
       if (screenedOn && screening) await recordScreening(tx, deps, id, {screenedOn, screening}, null)
-      await draftSalaryRoundOrders(tx, deps, id, cites, funding)
+      const questions = tx.ask ? await salaryRoundHooks.questions(tx.db, id) : []
+      for (const question of questions) tx.ask?.(question)
+      await draftSalaryRoundOrders(tx, deps, id, cites, funding, questions)
     },
   })
   form('reopen', {

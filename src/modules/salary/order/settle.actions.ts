@@ -1,7 +1,7 @@
 // Creates draft personnel orders from a salary round's results, and undoes that step. The orders are then approved,
 // issued and applied like any other personnel order.
 import {type Deps, type RecordedEvent, type Tx, translator} from '#core'
-import {conflict, invalid, type Problem, pluckIds} from '#lib'
+import {conflict, invalid, type Message, type Problem, pluckIds} from '#lib'
 import {discardSalaryIncreaseOrder, type OrderTable, parseSalaryIncreaseTerms} from '#modules/personnel'
 import {scheduleJob} from '#services/jobs'
 import {loadSalaryLaw} from '../law.ts'
@@ -73,7 +73,14 @@ async function readOpenResults(tx: Tx, deps: Deps, round: SalaryRoundTable, fund
  * Drafts a round's orders. Officials who get no increase are listed in the annex too, with the reason.
  * @returns the problems that prevent drafting; if there are any, nothing is written
  */
-async function draftOrders(tx: Tx, deps: Deps, id: string, heading: SalaryOrderHeading, funding: string | null) {
+async function draftOrders(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  heading: SalaryOrderHeading,
+  funding: string | null,
+  confirmed?: Message[],
+) {
   const round = await lockOpenSalaryRound(tx, id)
   const {pools, problems} = await readOpenResults(tx, deps, round, funding)
   if (problems.length > 0) return problems
@@ -84,7 +91,7 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: SalaryOrderH
   const draft = await createSalaryOrderDrafter(tx, round)
   const changes: [SalaryLineTable, Partial<SalaryLineTable>][] = []
   for (const {pool, budget, used, results: own} of pools) {
-    const terms = {budget, used, screening, funding, arrearsUntil: null, waitsFor: []}
+    const terms = {budget, used, screening, funding, confirmed, arrearsUntil: null, waitsFor: []}
     const common = {pool, heading, terms, correctsOrderId: null}
     const all = await addSalaryTimelines(tx.db, round, own)
     for (const retires of [0, 1]) {
@@ -109,6 +116,7 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: SalaryOrderH
 
 /**
  * Drafts the orders for those salary increases in a round that are not in an order yet.
+ * @param confirmed the questions about the round that the person confirms with this form
  * @throws Refusal invalid with every problem that prevents drafting
  */
 export async function draftSalaryRoundOrders(
@@ -117,8 +125,9 @@ export async function draftSalaryRoundOrders(
   id: string,
   cites: string,
   funding: string | null = null,
+  confirmed: Message[] = [],
 ) {
-  const problems = await draftOrders(tx, deps, id, {cites}, funding)
+  const problems = await draftOrders(tx, deps, id, {cites}, funding, confirmed)
   if (problems.length > 0) throw invalid(problems)
 }
 

@@ -44,7 +44,14 @@ export async function draftSalaryIncreaseOrder(
   const officialIds = new Set(lines.map(({officialId}) => officialId))
   const replaced = await findReplacedSalaryOrder(tx.db, {...head, poolId: terms.poolId}, officialIds)
   const preamble = (replaced ?? head).preamble ?? null
-  const row = {...draft, ...head, preamble, terms: JSON.stringify(terms), recordedBy: tx.actor.accountId}
+  const confirmed = terms.confirmed ?? (replaced && parseSalaryIncreaseTerms(replaced)?.confirmed)
+  const row = {
+    ...draft,
+    ...head,
+    preamble,
+    terms: JSON.stringify({...terms, confirmed}),
+    recordedBy: tx.actor.accountId,
+  }
   const id = await orders.add(tx, 'draft', row, 'drafted')
   const order = await orders.locked(tx, id, null)
   if (replaced) await inheritWording(tx, order, replaced.id)

@@ -55,6 +55,8 @@ export type SalaryIncreaseTerms = {
   /** If the increases cost more than `budget`, the source of the extra money. */
   funding: string | null
   screening: string
+  /** The questions that the drafter confirmed. They are not asked again when the order is issued. */
+  confirmed?: Message[] | undefined
   /** The salary round's warnings at the time when the order was submitted for approval. */
   warnings?: string
   /**
@@ -79,7 +81,7 @@ export type SalaryRoundHooks = {
   redraft(tx: Tx, deps: Deps, drafts: readonly OrderTable[]): Promise<{orderIds: string[]; href: string | null}>
   /** Returns true if the official's salary increase matches the table of increase percentages for their budget pool. */
   followsTable(db: Reader, roundId: string, officialId: string): Promise<boolean>
-  /** Lists the warnings that the user must confirm before an order of this round is issued. */
+  /** Lists the warnings that the user must confirm before an order of this round is drafted or issued. */
   questions(db: Reader, roundId: string): Promise<Message[]>
   /**
    * Returns hyperlinks with which the user can amend the salary increases in an issued order, except increases that a
