@@ -72,9 +72,13 @@ export async function loadOrderSignerSuggestions(deps: Deps, unitId: string, {st
 
 const maxOrderOptions = 200
 
-/** Builds the choices of an order's heading: the orders that it can correct, and the suggested signers. */
-export async function loadOrderHeadingWidgets(deps: Deps, unitId: string, ctx: Ctx) {
+/**
+ * Builds the choices of an order's heading: the orders that it can correct, and the suggested signers.
+ * @param chosen the order that is already chosen, which is offered even if it is not among the latest
+ */
+export async function loadOrderHeadingWidgets(deps: Deps, unitId: string, ctx: Ctx, chosen: OrderTable | undefined) {
   const correctable = await listCorrectableOrders(deps.db, ctx.state.caller.ability, maxOrderOptions)
+  if (chosen && !correctable.some(({id}) => id === chosen.id)) correctable.push(chosen)
   const options = correctable.map((row) => ({value: row.id, label: `${formatOrderNumber(row) ?? ''} ${row.subject}`}))
   return {correctsOrderId: {options}, ...(await loadOrderSignerSuggestions(deps, unitId, ctx))}
 }

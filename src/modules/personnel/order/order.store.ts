@@ -265,16 +265,33 @@ export async function resolveOrderAction(db: Reader, {kind, correctsOrderId}: Or
   return original && !undoesAnotherOrder(original.kind) ? original.kind : null
 }
 
-/** How many people are in each of these orders. */
-export async function countOrderLines(db: Reader, orderIds: string[]): Promise<Map<string, number>> {
+/** Selects the cancelling orders, each joined to the `cancelled` order, provided that the user may read that order. */
+export const selectCancellations = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('personnelOrder as cancellation')
+    .innerJoin('personnelOrder as cancelled', 'cancelled.id', 'cancellation.correctsOrderId')
+    .where('cancellation.kind', '=', 'cancel')
+    .where(visible(ability, 'read', 'Order', 'cancelled'))
+
+/**
+ * Counts the people in each of these orders. A cancelling order has no lines, so its people are those of the order that
+ * it cancels.
+ */
+export async function countOrderPeople(db: Reader, ability: Ability, orderIds: string[]): Promise<Map<string, number>> {
   if (orderIds.length === 0) return new Map()
-  const rows = await db
+  const own = await db
     .selectFrom('personnelOrderLine')
     .select(({fn}) => ['orderId', fn.countAll<number>().as('count')])
     .where('orderId', 'in', orderIds)
     .groupBy('orderId')
     .execute()
-  return new Map(rows.map(({orderId, count}) => [orderId, Number(count)]))
+  const cancelled = await selectCancellations(db, ability)
+    .innerJoin('personnelOrderLine as line', 'line.orderId', 'cancelled.id')
+    .select(({fn}) => ['cancellation.id as orderId', fn.countAll<number>().as('count')])
+    .where('cancellation.id', 'in', orderIds)
+    .groupBy('cancellation.id')
+    .execute()
+  return new Map([...own, ...cancelled].map(({orderId, count}) => [orderId, Number(count)]))
 }
 
 export const orderLineById = (db: Reader, id: string) => rowById(db, 'personnelOrderLine', id)

@@ -15,3 +15,12 @@ export const isOrderSignerCorrectable = ({origin, kind, state}: OrderTable): boo
   origin === 'own' && !isDisciplinaryOrderKind(kind) && (state === 'in-force' || state === 'applied')
 
 export type OrderCorrectionReason = {version: number; reason: string}
+
+/** Returns the key of the message that says why no order of this kind can undo the original, or null if one can. */
+export function findUndoingProblem(kind: 'correct' | 'cancel', original: OrderTable): string | null {
+  if (original.kind === 'cancel') return 'form.choiceUnknown'
+  if (kind === 'correct' && original.kind === 'correct') return 'order.problem.ofCorrection'
+  if (isDisciplinaryOrderKind(original.kind)) return 'order.problem.ofDiscipline'
+  if (kind === 'correct' && original.salaryRoundId !== null) return 'order.problem.ofSalaryRound'
+  return original.state === 'in-force' || original.state === 'applied' ? null : 'order.problem.notIssued'
+}

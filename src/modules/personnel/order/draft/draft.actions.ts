@@ -4,13 +4,14 @@ import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {withdrawReturnedRequest} from '#services/approvals'
 import {recordExternalDocumentNumber, releaseExternalDocumentNumber} from '#services/registers'
+import {findUndoingProblem} from '../correction/correction.ts'
 import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
 import {copyOrderLine} from '../line/line.copy.ts'
 import {toStoredYesNo} from '../line/line.ts'
 import {withdrawNewcomers, withdrawOrderLine} from '../newcomer/newcomer.withdrawal.actions.ts'
 import {isOrderAboutActor, lockDraftOrder} from '../order.actions.ts'
 import {insertOrderLines, listOrderLines, orders} from '../order.store.ts'
-import {isDisciplinaryOrderKind, type OrderKind, undoesAnotherOrder} from '../order.ts'
+import {type OrderKind, undoesAnotherOrder} from '../order.ts'
 import {encryptOrderScans} from '../secret-scans.ts'
 import {assertValidOrderSigner} from '../signer.actions.ts'
 import type {OrderTable} from '../tables.ts'
@@ -50,9 +51,9 @@ export async function draftOrderFromExternalOriginal(
 type OrderSource = Pick<OrderTable, 'origin' | 'issuer' | 'orderedBy'>
 
 async function createDraft(tx: Tx, unitId: string, from: OrderSource, {copyOriginal, ...input}: Head): Promise<string> {
-  const replaced = await requireReplacedOrder(tx, input)
-  const copied = copyOriginal ? replaced : null
-  const columns = toOrderHeadingColumns(input.kind, input)
+  const undone = await requireUndoneOrder(tx, input)
+  const copied = copyOriginal && input.kind === 'correct' ? undone : null
+  const columns = toOrderHeadingColumns(input.kind, inheritSecrecy(input, undone))
   const id = await orders.add(
     tx,
     'draft',
@@ -72,13 +73,16 @@ async function createDraft(tx: Tx, unitId: string, from: OrderSource, {copyOrigi
   return id
 }
 
-type InheritedHeading = Pick<OrderTable, 'cites' | 'delegationCited' | 'secret'>
+/** An order that corrects or cancels a secret order is secret too, because it names the same people. */
+const inheritSecrecy = (heading: Omit<NewOrder, 'kind'>, undone: OrderTable | null) =>
+  undone?.secret === 1 ? {...heading, secret: true} : heading
 
-/** A correction cites the original's authority unless it gives its own, and is secret if the original is. */
+type InheritedHeading = Pick<OrderTable, 'cites' | 'delegationCited'>
+
+/** A correction cites the original's authority unless it gives its own. */
 const inheritHeading = (original: OrderTable, own: InheritedHeading): InheritedHeading => ({
   cites: own.cites ?? original.cites,
   delegationCited: own.delegationCited ?? (own.cites === null ? original.delegationCited : null),
-  secret: Math.max(own.secret, original.secret),
 })
 
 /** Gives a draft correction the entries of the order that it replaces, in place of any that it had. */
@@ -105,23 +109,17 @@ export const toOrderHeadingColumns = (
 
 /**
  * Checks that the chosen order can be corrected or cancelled.
- * @returns that order, if the new order is a correction
+ * @returns that order, or null if the new order is of another kind
  */
-async function requireReplacedOrder(
+async function requireUndoneOrder(
   tx: Tx,
   {kind, correctsOrderId}: Pick<OrderTable, 'kind' | 'correctsOrderId'>,
 ): Promise<OrderTable | null> {
   if (!undoesAnotherOrder(kind)) return null
   const original = await orders.one(tx.db, tx.ability, correctsOrderId ?? '')
-  if (!original || original.kind === 'cancel') throw invalidField('correctsOrderId', 'form.choiceUnknown')
-  if (kind === 'correct' && original.kind === 'correct')
-    throw invalidField('correctsOrderId', 'order.problem.ofCorrection')
-  if (isDisciplinaryOrderKind(original.kind)) throw invalidField('correctsOrderId', 'order.problem.ofDiscipline')
-  if (kind === 'correct' && original.salaryRoundId !== null)
-    throw invalidField('correctsOrderId', 'order.problem.ofSalaryRound')
-  if (original.state !== 'in-force' && original.state !== 'applied')
-    throw invalidField('correctsOrderId', 'order.problem.notIssued')
-  return kind === 'correct' ? original : null
+  const problem = original && findUndoingProblem(kind, original)
+  if (!original || problem) throw invalidField('correctsOrderId', problem ?? 'form.choiceUnknown')
+  return original
 }
 
 /**
@@ -149,13 +147,13 @@ export async function changeOrderHeading(tx: Tx, deps: Deps, id: string, input: 
   const {version, copyOriginal, ...heading} = input
   const {correctsOrderId} = heading
   const order = await lockUnchangedDraft(tx, id, version)
-  const replaced = await requireReplacedOrder(tx, {kind: order.kind, correctsOrderId})
+  const undone = await requireUndoneOrder(tx, {kind: order.kind, correctsOrderId})
   if (heading.effectiveOn !== order.effectiveOn) assertNotSalaryRoundOrder(order)
   const turnsToAnother = undoesAnotherOrder(order.kind) && correctsOrderId !== order.correctsOrderId
   if (turnsToAnother && (await isOrderAboutActor(tx.db, tx.actor, order))) throw forbidden('order.problem.oneself')
   if (heading.orderedOn && heading.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
-  const copied = turnsToAnother && copyOriginal ? replaced : null
-  const columns = toOrderHeadingColumns(order.kind, heading)
+  const copied = turnsToAnother && copyOriginal && order.kind === 'correct' ? undone : null
+  const columns = toOrderHeadingColumns(order.kind, inheritSecrecy(heading, undone))
   const changes = {
     ...heading,
     ...columns,

@@ -5,7 +5,7 @@ import {type Ability, canSome, type Reader, rowById, translator, visible} from '
 import {pluckIds} from '#lib'
 import type {AgendaProposalKind} from '#services/agenda-offers'
 import {formatDay, fullName} from '#thai'
-import {countOrderLines} from '../order.store.ts'
+import {countOrderPeople} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
 
 /** Official papers are in Thai for every reader. */
@@ -20,7 +20,7 @@ export const orderAgendaProposalKind: AgendaProposalKind = {
   may: (ability) => canSome(ability, 'draft', 'Order'),
   async offers({db}, ability, which) {
     const orders = await ordersToOffer(db, ability, which)
-    const counts = await countOrderLines(db, pluckIds(orders))
+    const counts = await countOrderPeople(db, ability, pluckIds(orders))
     return orders.map(({id, unitId, kind, subject, effectiveOn, secret}) => {
       const does = t(`order.kind.${kind}`)
       const from = `มีผลตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')}`

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {field, type Routes} from '#web'
 import {isNotAppointed} from '../../official/official-status.ts'
-import {listOrderLines, officialsByIds} from '../order.store.ts'
+import {listOrderLines, officialsByIds, orders} from '../order.store.ts'
 import {orderPath, undoesAnotherOrder} from '../order.ts'
 import {loadOrderHeadingWidgets, orderForms, requireDraftOrder} from '../order-forms.ts'
 import {listChangedDateQuestions} from '../retirement-date.ts'
@@ -31,7 +31,13 @@ export function orderDraftRoutes(router: Routes, deps: Deps): void {
       ...omitPaperFieldsIfDraftedInMukda(order),
       ...(!undoesAnotherOrder(order.kind) && {correctsOrderId: null}),
     }),
-    widgets: ({unitId}, _, ctx) => loadOrderHeadingWidgets(deps, unitId, ctx),
+    widgets: async ({unitId, correctsOrderId}, _, ctx) =>
+      loadOrderHeadingWidgets(
+        deps,
+        unitId,
+        ctx,
+        await orders.one(deps.db, ctx.state.caller.ability, correctsOrderId ?? ''),
+      ),
     merges: true,
     values: (order) => ({...toOrderHeadingFormValues(order), copyOriginal: 'yes'}),
     version: ({version}) => version,

@@ -11,6 +11,7 @@ import {officialPath} from '../../official/official.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {isNotAppointed, leftServiceStatus} from '../../official/official-status.ts'
 import {hideUnusedConfirmationCheckbox, unusualValueConfirmationFields} from '../../official/unusual.ts'
+import {findUndoingProblem} from '../correction/correction.ts'
 import {emptyOrderComplianceAnswers} from '../facts/facts.fields.ts'
 import {addFirstOfficialToOrder, addOrderLine} from '../line/line.actions.ts'
 import {allOrderLineFields, validateLineTypeAndLevel, validateNeededLineFields} from '../line/line.fields.ts'
@@ -18,9 +19,10 @@ import {listRestoredOrderQuestions, listSecondDepartureQuestions} from '../line/
 import {buildOrderLineFormWidgets, loadOrderLineForm, parseOrderLineInput} from '../line/line.routes.ts'
 import {findOfficialForOrder, loadOrderLineOptions} from '../line/line.store.ts'
 import {parseRequestedOfficialId} from '../line/line.ts'
-import {findProvinceForDraftingOrders} from '../order.store.ts'
+import {findProvinceForDraftingOrders, orders} from '../order.store.ts'
 import {
   appointmentOrderActions,
+  formatOrderNumber,
   isDepartureAction,
   type OrderAction,
   type OrderKind,
@@ -29,6 +31,7 @@ import {
   orderKinds,
   orderPath,
   ordersPath,
+  undoesAnotherOrder,
 } from '../order.ts'
 import {loadOrderHeadingWidgets, orderCrumbs} from '../order-forms.ts'
 import {formatOrderKind} from '../reinstatement.ts'
@@ -78,7 +81,7 @@ export function newOrderRoutes(router: Routes, deps: Deps): void {
         : omitFormFields(unusualValueConfirmationFields)),
     }),
     widgets: async (context: NewOrderContext, t: Translate, ctx: Ctx): Promise<object> => ({
-      ...(await loadOrderHeadingWidgets(deps, context.province.id, ctx)),
+      ...(await loadOrderHeadingWidgets(deps, context.province.id, ctx, context.original)),
       ...(context.entry && (await buildEntryWidgets(context.entry, t))),
       resolutionId: await buildResolutionWidget(context, t),
     }),
@@ -187,6 +190,10 @@ async function loadNewOrderContext(ctx: Ctx, deps: Deps) {
       official,
       found: once(() => loadOrderLineOptions(deps, ability, '', official.id)),
     }
+  const undoing = kind && undoesAnotherOrder(kind) ? kind : null
+  const chosen =
+    undoing && typeof sent.correctsOrderId === 'string' && (await orders.one(db, ability, sent.correctsOrderId))
+  const original = chosen && !findUndoingProblem(undoing, chosen) ? chosen : undefined
   const resolutionId = typeof sent.resolutionId === 'string' && sent.resolutionId ? sent.resolutionId : null
   const resolutions = once(() =>
     listResolutionsForOrder(
@@ -195,7 +202,7 @@ async function loadNewOrderContext(ctx: Ctx, deps: Deps) {
       {id: resolutionId, officialId: official?.id ?? null},
     ),
   )
-  return {province, kind, official, entry, resolutionId, resolutions}
+  return {province, kind, official, entry, original, resolutionId, resolutions}
 }
 
 type NewOrderContext = Awaited<ReturnType<typeof loadNewOrderContext>>
@@ -204,7 +211,17 @@ type NewOrderContext = Awaited<ReturnType<typeof loadNewOrderContext>>
 const describeOrder = (kind: OrderKind, official: OfficialRow, t: Translate): string =>
   `${formatOrderKind(kind, kind === 'instate' && official.status === leftServiceStatus && !isNotAppointed(official), t)} ${fullName(official)}`
 
-async function loadInitialValues({kind, official, entry, resolutionId, resolutions}: NewOrderContext) {
+/** Proposes the heading of an order that corrects or cancels the original. The subject is in Thai for every reader. */
+const proposeUndoingHeading = (kind: OrderKind, original: OrderTable) => ({
+  correctsOrderId: original.id,
+  subject: `${kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'}คำสั่ง${original.issuer} ที่ ${formatOrderNumber(original)}`,
+  ...(kind === 'correct' && {effectiveOn: original.effectiveOn}),
+  issuer: original.issuer,
+  orderedBy: original.orderedBy,
+  secret: original.secret === 1,
+})
+
+async function loadInitialValues({kind, official, entry, original, resolutionId, resolutions}: NewOrderContext) {
   const cited = (await resolutions()).find(({id, awaitedKind}) =>
     resolutionId === null ? awaitedKind === kind : id === resolutionId,
   )
@@ -212,6 +229,7 @@ async function loadInitialValues({kind, official, entry, resolutionId, resolutio
     ...emptyOrderComplianceAnswers,
     copyOriginal: 'yes',
     ...(kind && {kind}),
+    ...(kind && original && proposeUndoingHeading(kind, original)),
     ...(kind &&
       official && {
         // The subject is printed on the order, which is in Thai for every reader.

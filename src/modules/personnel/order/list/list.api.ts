@@ -3,7 +3,7 @@ import {pluckIds} from '#lib'
 import {type ApiRequest, apiPageSize, input, listOperation, output} from '#services/api'
 import {decodeKeysetCursor, encodeKeysetCursor} from '../../position/position-list.ts'
 import {findUndoingOrders} from '../effect/effect.replaced.store.ts'
-import {countOrderLines} from '../order.store.ts'
+import {countOrderPeople} from '../order.store.ts'
 import {formatOrderNumber, orderOrigins, orderPath, orderStates, orderStatusBadge, ordersPath} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
@@ -36,8 +36,11 @@ export const orderItem = z
   .meta({id: 'OrderItem'})
 
 /** Loads what the items of these orders need, and returns the function that converts each of them. */
-export async function loadOrderPresenter({deps: {db}, t}: Pick<ApiRequest, 'deps' | 't'>, rows: readonly OrderTable[]) {
-  const counts = await countOrderLines(db, pluckIds(rows))
+export async function loadOrderPresenter(
+  {deps: {db}, ability, t}: Pick<ApiRequest, 'deps' | 'ability' | 't'>,
+  rows: readonly OrderTable[],
+) {
+  const counts = await countOrderPeople(db, ability, pluckIds(rows))
   const undoing = await findUndoingOrders(db, rows)
   const reinstatements = await findReinstatementIds(db, rows)
   return (row: OrderTable): z.output<typeof orderItem> => {

@@ -25,9 +25,16 @@ export async function listChangedOrderIds(db: Reader, ability: Ability, since: s
   const changed = await readOrders(ids)
   // The badge of an order says whether a correction or a cancellation has undone it.
   const undone = await readOrders(changed.flatMap((order) => (order.issued && order.correctsOrderId) || []))
+  // A cancelling order counts the people of the order that it cancels.
+  const cancelling = await readInBatches(ids, (batch) =>
+    orders.where('correctsOrderId', 'in', batch).where('kind', '=', 'cancel'),
+  )
   const mayRead = (order: (typeof changed)[number]) => can(ability, 'read', 'Order', order)
   const secret = changed.filter((order) => !mayRead(order) && mayRead({...order, secret: 0}))
-  return [...pluckIds([...changed, ...undone].filter(mayRead)), ...(await filterOnceOpen(db, pluckIds(secret)))]
+  return [
+    ...pluckIds([...changed, ...undone, ...cancelling].filter(mayRead)),
+    ...(await filterOnceOpen(db, pluckIds(secret))),
+  ]
 }
 
 /** Keeps the secret orders that were made secret only after they were issued. */

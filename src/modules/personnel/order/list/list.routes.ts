@@ -14,12 +14,12 @@ import {loadVisibleOfficialNames} from '../../position/position.store.ts'
 import {decodeKeysetCursor, encodeKeysetCursor} from '../../position/position-list.ts'
 import {createUnitExportEventBuilder, unitDirectory} from '../../unit/unit-directory.ts'
 import {findUndoingOrders} from '../effect/effect.replaced.store.ts'
-import {countOrderLines} from '../order.store.ts'
+import {countOrderPeople} from '../order.store.ts'
 import {appointNewcomerPath, formatOrderNumber, orderPath, orderStatusBadge, ordersPath} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {orderBatchSize, ordersSource, readOrderBatches, requireOrderReader} from './list.source.ts'
-import {countOrders, listOrderNumberYears, listOrders} from './list.store.ts'
+import {countOrders, listOrderNumberYears, listOrders, loadUndoingOrderNames} from './list.store.ts'
 import {
   type OrderFilter,
   type OrderFilterName,
@@ -30,6 +30,13 @@ import {
   orderListSortOrders,
   readOrderFilter,
 } from './list.ts'
+
+const maxListedNames = 3
+
+const formatNames = (names: string[], total: number, t: Translate): string =>
+  names.length > 0 && total > names.length
+    ? t('order.list.moreNames', {names: names.join(', '), count: total - names.length})
+    : names.join(', ')
 
 async function pageOf(ctx: Ctx, {db}: Deps) {
   const ability = requireOrderReader(ctx)
@@ -42,7 +49,8 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
   const {officialId} = filter
   const official =
     officialId === null ? undefined : (await loadVisibleOfficialNames(db, ability, [officialId])).get(officialId)
-  const counts = await countOrderLines(db, pluckIds(rows))
+  const counts = await countOrderPeople(db, ability, pluckIds(rows))
+  const names = await loadUndoingOrderNames(db, ability, rows, maxListedNames)
   const undoing = await findUndoingOrders(
     db,
     rows.filter(({state}) => state === 'cancelled'),
@@ -88,6 +96,7 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
       subject: row.subject,
       kind: formatOrderKind(row.kind, reinstatements.has(row.id), t),
       issuer: row.issuer,
+      names: formatNames(names.get(row.id) ?? [], counts.get(row.id) ?? 0, t),
       effectiveOn: row.effectiveOn,
       people: counts.get(row.id) ?? 0,
       badge: orderStatusBadge(row.state, t, undoing.get(row.id)),
@@ -174,7 +183,7 @@ async function sheetOf(ctx: Ctx, {db}: Deps): Promise<SpreadsheetExport> {
     for await (const batch of arranged
       ? splitRowsIntoBatches(arranged, orderBatchSize)
       : readOrderBatches(db, ability, filter)) {
-      const counts = await countOrderLines(db, pluckIds(batch))
+      const counts = await countOrderPeople(db, ability, pluckIds(batch))
       const reinstatements = await findReinstatementIds(db, batch)
       for (const row of batch) yield cellsOf(row, counts.get(row.id) ?? 0, reinstatements.has(row.id), t)
     }

@@ -3,7 +3,7 @@ import {type Ability, canSome, type Reader, type Translate} from '#core'
 import {forbidden, pluckIds} from '#lib'
 import type {ListSource} from '#services/lists'
 import type {Ctx} from '#web'
-import {countOrderLines} from '../order.store.ts'
+import {countOrderPeople} from '../order.store.ts'
 import {orderStates} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
@@ -76,7 +76,7 @@ export const ordersSource = (
   async readAll(columnNames) {
     const rows: ListedOrder[] = []
     for await (const batch of readOrderBatches(db, ability, filter)) {
-      const people = await countOrderLines(db, columnNames.includes('people') ? pluckIds(batch) : [])
+      const people = await countOrderPeople(db, ability, columnNames.includes('people') ? pluckIds(batch) : [])
       const reinstatements = await findReinstatementIds(db, columnNames.includes('kind') ? batch : [])
       for (const row of batch)
         rows.push({...row, people: people.get(row.id) ?? 0, isReinstatement: reinstatements.has(row.id)})

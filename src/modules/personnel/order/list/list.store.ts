@@ -12,10 +12,24 @@ import {
 } from '#core'
 import {pluckIds} from '#lib'
 import {buildNormalisedSearchText, normaliseIdentifierNumber} from '#thai'
+import {loadOfficialNames} from '../../official/official-records.store.ts'
 import type {KeysetCursor} from '../../position/position-list.ts'
-import type {OrderAction, OrderState} from '../order.ts'
+import {selectCancellations} from '../order.store.ts'
+import {type OrderAction, type OrderState, undoesAnotherOrder} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 import type {OrderFilter} from './list.ts'
+
+type OrderQuery = ExpressionBuilder<Database, 'personnelOrder'>
+
+/** The condition that an order names one of these officials, itself or through the order that it cancels. */
+function namesAnyOf(db: Reader, ability: Ability, where: OrderQuery, officialIds: string[] | Expression<{id: string}>) {
+  const named = db
+    .selectFrom('personnelOrderLine')
+    .select('orderId')
+    .where('officialId', 'in', officialIds as string[])
+  const cancellations = selectCancellations(db, ability).select('cancellation.id').where('cancelled.id', 'in', named)
+  return where.or([where('id', 'in', named), where('id', 'in', cancellations)])
+}
 
 /** The orders that a reader may read and that match the filter. */
 function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: OrderFilter) {
@@ -25,10 +39,7 @@ function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: 
   if (state) query = query.where('state', '=', state as OrderTable['state'])
   if (origin) query = query.where('origin', '=', origin as OrderTable['origin'])
   if (year !== null) query = query.where('numberYear', '=', year)
-  if (officialId !== null)
-    query = query.where('id', 'in', (where) =>
-      where.selectFrom('personnelOrderLine').select('orderId').where('officialId', '=', officialId),
-    )
+  if (officialId !== null) query = query.where((where) => namesAnyOf(db, ability, where, [officialId]))
   if (text === '') return query
   // Treat text without letters as an order number only, because searching people by it would match position numbers.
   const person = /\p{L}/u.test(text) ? buildNormalisedSearchText(text) : ''
@@ -37,28 +48,17 @@ function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: 
       columnMatchesSearch(where.ref('subject'), text),
       ...numberCondition(text, where),
     ]
-    if (person !== '')
-      found.push(
-        where(
-          'id',
-          'in',
-          where
-            .selectFrom('personnelOrderLine')
-            .select('orderId')
-            .where('officialId', 'in', (line) =>
-              line
-                .selectFrom('official')
-                .select('official.id')
-                .where(({ref}) => columnContains(ref('official.searchText'), person)),
-            ),
-        ),
-      )
+    const people = db
+      .selectFrom('official')
+      .select('official.id')
+      .where(({ref}) => columnContains(ref('official.searchText'), person))
+    if (person !== '') found.push(namesAnyOf(db, ability, where, people))
     return where.or(found)
   })
 }
 
 /** Matches a part of the number, or number and year as in `12/2570`. */
-function numberCondition(text: string, where: ExpressionBuilder<Database, 'personnelOrder'>): Expression<SqlBool>[] {
+function numberCondition(text: string, where: OrderQuery): Expression<SqlBool>[] {
   const written = normaliseIdentifierNumber(text)
   const [, number, year] = /^(.+)\/(\d{4})$/.exec(written) ?? []
   if (number === undefined) return [columnMatchesSearch(where.ref('number'), written)]
@@ -85,6 +85,34 @@ export function listOrders(
         .where((where) => where.or([where('effectiveOn', '<', from?.key ?? ''), where('id', '<', from?.id ?? '')])),
     )
     .execute()
+}
+
+/**
+ * Loads the first names in each correcting or cancelling order, whose subject usually cites only another order. The
+ * result is keyed by the order's ID.
+ */
+export async function loadUndoingOrderNames(db: Reader, ability: Ability, rows: readonly OrderTable[], limit: number) {
+  const ids = pluckIds(rows.filter(({kind}) => undoesAnotherOrder(kind)))
+  const cancellations = await readInBatches(ids, (batch) =>
+    selectCancellations(db, ability)
+      .select(['cancellation.id', 'cancelled.id as cancelledId'])
+      .where('cancellation.id', 'in', batch),
+  )
+  const sources = new Map(cancellations.map(({id, cancelledId}) => [id, cancelledId]))
+  const lines = await readInBatches(new Set([...ids, ...sources.values()]), (batch) =>
+    db
+      .selectFrom('personnelOrderLine')
+      .select(['orderId', 'officialId'])
+      .where('orderId', 'in', batch)
+      .where('place', '<=', limit)
+      .orderBy('place'),
+  )
+  const names = await loadOfficialNames(
+    db,
+    lines.map(({officialId}) => officialId),
+  )
+  const listNames = (id: string) => lines.flatMap((line) => (line.orderId === id && names.get(line.officialId)) || [])
+  return new Map(ids.map((id) => [id, listNames(sources.get(id) ?? id)]))
 }
 
 /** Lists those of these orders that match the filter, by ID. */
@@ -192,9 +220,12 @@ export const findFirstProbationResultOrder = (db: Reader, officialId: string) =>
     .orderBy('personnelOrder.orderedOn')
     .executeTakeFirst()
 
-/** The issued orders about an official, latest effective day first. */
-export const listIssuedOrdersForOfficial = (db: Reader, officialId: string) =>
-  db
+/**
+ * The issued orders about an official, latest effective day first. They include the orders that cancel one of them,
+ * which count as secret if the cancelled order is.
+ */
+export async function listIssuedOrdersForOfficial(db: Reader, officialId: string) {
+  const named = await db
     .selectFrom('personnelOrderLine')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
     .selectAll('personnelOrder')
@@ -202,9 +233,19 @@ export const listIssuedOrdersForOfficial = (db: Reader, officialId: string) =>
     .select(['personnelOrderLine.action', 'personnelOrderLine.otherOffice'])
     .where('personnelOrderLine.officialId', '=', officialId)
     .where('personnelOrder.issued', '=', 1)
-    .orderBy('personnelOrder.effectiveOn', 'desc')
-    .orderBy('personnelOrder.id', 'desc')
     .execute()
+  const secretIds = new Set(pluckIds(named.filter(({secret}) => secret === 1)))
+  const issued = db.selectFrom('personnelOrder').selectAll().where('kind', '=', 'cancel').where('issued', '=', 1)
+  const cancellations = await readInBatches(pluckIds(named), (batch) => issued.where('correctsOrderId', 'in', batch))
+  return [
+    ...named,
+    ...cancellations.map((order) => ({
+      ...order,
+      secret: secretIds.has(order.correctsOrderId ?? '') ? 1 : order.secret,
+      ...{lineId: order.id, backId: order.id, action: 'cancel' as const, otherOffice: null},
+    })),
+  ].sort((a, b) => (`${a.effectiveOn}${a.id}` < `${b.effectiveOn}${b.id}` ? 1 : -1))
+}
 
 export type IssuedOrder = Awaited<ReturnType<typeof listIssuedOrdersForOfficial>>[number]
 

@@ -21,7 +21,7 @@ import {listOrderLineWarnings} from '../line/line.warnings.ts'
 import {describeAuthorityLimits} from '../line-terms.ts'
 import {canDraftOrders, isOrderAboutActor} from '../order.actions.ts'
 import {
-  countOrderLines,
+  countOrderPeople,
   listOrderLines,
   listOrderLinesPage,
   officialsByIds,
@@ -56,7 +56,10 @@ export async function loadOrderPage(
   const {db} = deps
   const {ability} = caller
   const params = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
-  const lines = await listOrderLinesPage(db, order.id, {
+  const original = order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId)
+  const cancelled = order.kind === 'cancel' ? original : undefined
+  const listed = cancelled ?? order
+  const lines = await listOrderLinesPage(db, listed.id, {
     ...params,
     text: buildNormalisedSearchText(params.q),
     limit: orderLinesPerPage + 1,
@@ -74,15 +77,15 @@ export async function loadOrderPage(
     order: {...order, preamble: (await redactOrderPreamble(db, ability, order)) ?? null},
     asked: params,
     lines,
-    count: (await countOrderLines(db, [order.id])).get(order.id) ?? 0,
+    count: (await countOrderPeople(db, ability, [order.id])).get(order.id) ?? 0,
     people: await officialsByIds(db, [...new Set(named)]),
-    eve: await loadPrintedValuesBeforeOrder(db, lines, order),
-    reinstatements: await findReinstatementIds(db, [order]),
-    belongings: await loadAffiliationsAfterOrder(db, order, lines),
+    eve: await loadPrintedValuesBeforeOrder(db, lines, listed),
+    reinstatements: await findReinstatementIds(db, [listed]),
+    belongings: await loadAffiliationsAfterOrder(db, listed, lines),
     limits: new Map(
       await Array.fromAsync(
         lines,
-        async (line) => [line.id, await describeAuthorityLimits(deps, db, order, line)] as const,
+        async (line) => [line.id, await describeAuthorityLimits(deps, db, listed, line)] as const,
       ),
     ),
     listed: await acceptsAnnex(db, order),
@@ -95,7 +98,8 @@ export async function loadOrderPage(
     requestId: (await findPendingOrderRequest(db, order))?.id ?? order.decisionId,
     changedRequestId: await findRequestBeforeSignerChanges(db, order),
     remarks: await loadRejectionRemarks(db, caller, order),
-    original: order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId),
+    original,
+    cancelled,
     files,
     approvalScans:
       files.length > 0 ? [] : await buildApprovalScanNotes(deps, ability, order.decisionId, translator(lang)),

@@ -26,6 +26,7 @@ import {
 import {formatOrderKind, isHiringLine} from '../reinstatement.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {buildOrderLineItem, canSeeOfficialSalary, type OrderLinesData} from './line.page.ts'
+import {listUndoingLinks} from './undoing.page.ts'
 
 /**
  * The stages of a personnel order that the province drafts in Mukda, as opposed to one that was issued elsewhere and
@@ -72,6 +73,8 @@ export type OrderPageData = OrderLinesData & {
   /** The reason why the order was returned or rejected, if the user may read its approval request. */
   remarks: string | null
   original: OrderTable | undefined
+  /** The order that this one cancels, if the user may read it. The page then lists that order's entries. */
+  cancelled: OrderTable | undefined
   /** The issued order that corrects or cancels this one. */
   undoneBy: Pick<OrderTable, 'kind'> | undefined
   files: object[]
@@ -120,6 +123,7 @@ export function orderPage(read: OrderPageData, {ability, actor}: Caller, lang: L
             t,
           )
         : null,
+    undo: drafts && !read.undoneBy ? listUndoingLinks(order, t) : [],
     print,
     menu,
     more: [...(print ? [{label: t('order.print'), href: print, icon: 'printer'}] : []), ...menu],
@@ -129,8 +133,11 @@ export function orderPage(read: OrderPageData, {ability, actor}: Caller, lang: L
     facts: factsOf(read, lang, t),
     ...linesPage(read, t),
     lines: lines.slice(0, orderLinesPerPage).map((line) => {
+      const row = people.get(line.officialId)
       const may = drafts && isTyped && line.officialId !== actor.officialId
-      return buildOrderLineItem(line, people.get(line.officialId), read, {ability, may, lang, t})
+      if (!read.cancelled) return buildOrderLineItem(line, row, read, {ability, may, lang, t})
+      const item = buildOrderLineItem(line, row, {...read, order: read.cancelled}, {ability, may: false, lang, t})
+      return {...item, before: item.after || item.before, after: t('order.line.cancelled')}
     }),
     files,
     scan,

@@ -43,7 +43,12 @@ import {findExpectedOrderSigner} from '../signer.actions.ts'
 import type {OrderTable} from '../tables.ts'
 import {loadPrintedValuesBeforeOrder} from '../values-before.store.ts'
 import {buildLegacyOrderText} from './paper.legacy.ts'
-import {buildPrintedAnnexRow, markHiredEmployees, type PrintedOrderPerson} from './paper.people.ts'
+import {
+  buildCancelledAnnexRow,
+  buildPrintedAnnexRow,
+  markHiredEmployees,
+  type PrintedOrderPerson,
+} from './paper.people.ts'
 import {buildOrderHeadAndSignature, splitSignerPost} from './paper.text.ts'
 import {buildPrintedOrderBody} from './paper.wording.ts'
 
@@ -213,7 +218,7 @@ export async function loadSubmittedOrderText(db: Reader, order: OrderTable): Pro
  */
 type RenderOptions = {deps?: Deps; on?: Day | undefined}
 
-async function readContent(db: Reader, order: OrderTable, {deps, on}: RenderOptions = {}) {
+async function readPeople(db: Reader, order: OrderTable, {deps, on}: RenderOptions) {
   const lines = await listOrderLines(db, order.id)
   const ids = lines.map(({officialId}) => officialId)
   const names = on === undefined ? await loadOfficialNames(db, ids) : await loadOfficialNamesOnDate(db, ids, on)
@@ -241,9 +246,19 @@ async function readContent(db: Reader, order: OrderTable, {deps, on}: RenderOpti
       isReinstated: reinstated.has(line.id),
     }
   })
-  const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
   const named = (kind: string, names: Map<string, string>): NamedEntity[] =>
     [...names].map(([id, name]) => ({kind, id, name}))
+  return {people, named: [...named('Official', names), ...named('Unit', units)]}
+}
+
+async function readContent(db: Reader, order: OrderTable, options: RenderOptions = {}) {
+  const {people, named} = await readPeople(db, order, options)
+  const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
+  // An open cancellation must not name the people of a secret order.
+  const cancelled =
+    order.kind === 'cancel' && original && original.secret <= order.secret
+      ? await readPeople(db, original, options)
+      : null
   const cited =
     order.kind === 'special-pay' ? await orderById(db, parseSalaryIncreaseTerms(order)?.waitsFor[0] ?? '') : undefined
   const {text, facts, ...figures} = order.salaryRoundId
@@ -256,7 +271,8 @@ async function readContent(db: Reader, order: OrderTable, {deps, on}: RenderOpti
     roundFacts: facts,
     privateAmounts: await listOrderPayAmounts(db, order),
     figures,
-    named: [...named('Official', names), ...named('Unit', units)],
+    cancelled: cancelled?.people,
+    named: cancelled?.named ?? named,
   }
 }
 
@@ -272,7 +288,10 @@ async function drawOrder(db: Reader, order: OrderTable, drawing: RenderOptions =
   }
   const people = markHiredEmployees(content.people, request?.orderText)
   const {document, wording} = buildPrintedOrderBody(order, {...content, people}, request?.orderText)
-  const frame = buildOrderHeadAndSignature(order, people.map(buildPrintedAnnexRow))
+  const frame = buildOrderHeadAndSignature(
+    order,
+    content.cancelled?.map(buildCancelledAnnexRow) ?? people.map(buildPrintedAnnexRow),
+  )
   const model = {
     ...frame,
     ...common,

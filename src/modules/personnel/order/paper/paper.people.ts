@@ -183,3 +183,17 @@ export function buildPrintedAnnexRow(person: PrintedOrderPerson) {
     ),
   }
 }
+
+/** Names the people of a cancelled order. The phrase follows the citation of that order. */
+export function describeCancelledPeople(people: PrintedOrderPerson[]): string {
+  if (people.length === 0) return ''
+  const annex = people.length > 1 ? ' ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้' : ''
+  return ` ซึ่งเป็นคำสั่งเกี่ยวกับ${buildOrderSentenceValues(people).บุคคล}${annex}`
+}
+
+export const buildCancelledAnnexRow = (person: PrintedOrderPerson) => ({
+  place: String(person.line.place),
+  name: person.name,
+  was: formerPlace(person) || '-',
+  becomes: 'ยกเลิกคำสั่งเดิม',
+})

@@ -4,7 +4,12 @@ import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {salaryOrderWordingKey} from '../increase/increase.ts'
 import {formatOrderNumber, type orderActions} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
-import {buildOrderSentenceValues, buildPrintedAnnexRow, type PrintedOrderPerson} from './paper.people.ts'
+import {
+  buildOrderSentenceValues,
+  buildPrintedAnnexRow,
+  describeCancelledPeople,
+  type PrintedOrderPerson,
+} from './paper.people.ts'
 import {dottedLinePlaceholder, joinOrderPhrases} from './paper.text.ts'
 
 /**
@@ -73,6 +78,8 @@ const citation = (order: OrderTable): string =>
 export type PrintedOrderContent = {
   people: PrintedOrderPerson[]
   original: OrderTable | undefined
+  /** The people in the order that this one cancels. */
+  cancelled?: PrintedOrderPerson[] | undefined
   roundResult: string | null
   roundFacts: string[]
   privateAmounts: string[]
@@ -144,7 +151,11 @@ export function buildPrintedOrderBody(order: OrderTable, content: PrintedOrderCo
     required: {
       เหตุที่ออกคำสั่ง: createRestrictedAmountMarker(privateAmounts)(formatOrderPreamble(order)),
       อำนาจที่อ้าง: power,
-      ...used({...ofPeople, คำสั่งเดิม: original ? citation(original) : '', ผลการพิจารณา: roundResult ?? ''}),
+      ...used({
+        ...ofPeople,
+        คำสั่งเดิม: original ? citation(original) + describeCancelledPeople(content.cancelled ?? []) : '',
+        ผลการพิจารณา: roundResult ?? '',
+      }),
       วันที่มีผล: periodText(order, people),
     },
     optional: {

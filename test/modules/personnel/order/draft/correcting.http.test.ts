@@ -145,7 +145,7 @@ test('a corrected order says so and links to its correction, which says how to c
     const {text} = await hr.get(path)
     t.true(text.includes(label), path)
   }
-  t.like((await page(correction)).undoing, {items: [{href: '/personnel/orders/new?kind=cancel'}]})
+  t.regex((await page(correction)).undoing.text, /ออกคำสั่งยกเลิกฉบับนี้/)
   const cancellation = await draftCorrection(office, correction, {kind: 'cancel', number: '79'})
   t.is(await office.enforce(cancellation), 303)
   t.like(await page(correction), {badge: {label: 'ถูกยกเลิก'}, undoing: {items: [{href: cancellation}]}})
