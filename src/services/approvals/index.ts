@@ -3,6 +3,7 @@ import {canSome, type Module} from '#core'
 import {allUsersAudience} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionsPath} from './decision.ts'
+import {listEditionApprovals} from './edition-approval.ts'
 import {buildSignatureBriefing, pendingSignatureOverviewCards} from './inbox.briefing.ts'
 import {inboxListPath} from './inbox.page.ts'
 import {amendmentTasks, inboxTasks} from './inbox.tasks.ts'
@@ -70,6 +71,7 @@ export {
   findLinesMissingFromDocument,
   listRequestDifferences,
 } from './differences.ts'
+export {findRequestApproval} from './edition-approval.ts'
 export {toDocumentBlocks} from './live-blocks.ts'
 export {
   assessDutyWaiverConflictOfInterest,
@@ -142,6 +144,7 @@ export const approvals: Module = {
     },
   },
   editableRequests: listEditableRequestDocuments,
+  editionApprovals: listEditionApprovals,
   signedScans: listSignedScanUrls,
   responsibilities: async () => (await import('./responsibilities.ts')).approvalResponsibilities,
   tasks: [

@@ -55,6 +55,7 @@ export async function loadYearlyDocumentPage<Row extends YearlyRecord>(
     model,
     isOpen: Boolean(open),
     isDraft: !current,
+    isApproved: approved.length > 0,
     differences: differences.map(({key, values}) => t(key, values)),
   }
 }

@@ -1,6 +1,7 @@
 // Prepares documents for sending outside Mukda as files, such as email attachments.
 import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
+import {loadEditionApprovals} from './edition-approval.ts'
 import {parseArchivedDocumentViewModel} from './frozen-content.ts'
 import {buildDocumentVerificationMark, type DocumentVerificationMark} from './imprint.ts'
 import {listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
@@ -79,7 +80,8 @@ export async function loadIssuedEnclosure(
   const sheet = fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText)
   const original = await findSignedOriginal(deps.db, row.id)
   const redacted = redactPassages(sheet, may, withholdsOnce ? new Set() : undefined)
-  const document = await layOutDocument({sheet: {html: redacted, original}, copy: 'unsigned'})
+  const approval = (await loadEditionApprovals(deps, kind, id)).get(row.id)
+  const document = await layOutDocument({sheet: {html: redacted, original}, approval, copy: 'unsigned'})
   const template = (await loadDocumentTemplates(deps)).find(({name}) => name === kind)
   const isPrivate = !template || !canOpenEditionScan(template, row, null)
   const imprint = await buildDocumentVerificationMark(deps, row, {

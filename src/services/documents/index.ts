@@ -56,6 +56,7 @@ export {parseArchivedDocumentViewModel, parseArchivedLetterNumber, readSignature
 export {buildTrailSealMarginLine} from './imprint.ts'
 export {listDocumentEditions, loadDocumentEdition, unarchivedDocumentsQuery} from './issued.store.ts'
 export {showIssuedDocument} from './issued.ts'
+export type {DocumentApproval} from './layout/approval.ts'
 export {emptyLayoutModel} from './layout/stationery.ts'
 export {replaceArchivedSignature} from './original/approved-signature.ts'
 export {showWithSignedCopies} from './original/copies.page.ts'
@@ -83,12 +84,13 @@ export {
   saveRegistryNumberAndSignerChanges,
 } from './original/registration.ts'
 export {signedDocumentPart} from './original/signed-document-part.ts'
-export {editDocumentWordingPath, signedOriginalPath} from './paths.ts'
+export {approvedEditionPath, editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 export {parseDocumentHtml, serialiseDocumentHtml} from './sheet-html.ts'
 export {
   buildDocumentWordFile,
   type DocumentNote,
   type DocumentViewAndModel,
+  showApprovedDocument,
   showCombinedDocuments,
   showDocument,
   showDraftDocument,

@@ -35,13 +35,13 @@ export const unarchivedDocumentsQuery =
 export const insertIssuedDocument = (db: Writer, row: IssuedDocumentTable) =>
   db.insertInto('issuedPaper').values(row).execute()
 
-export type EditionSummary = Pick<IssuedDocumentTable, 'id' | 'edition' | 'issuedOn' | 'reason' | 'hash'>
+export type EditionSummary = Pick<IssuedDocumentTable, 'id' | 'edition' | 'issuedOn' | 'reason' | 'hash' | 'afterwards'>
 
 /** Lists all editions of an issued document, oldest first, without their text. */
 export const listDocumentEditions = (db: Reader, kind: string, subjectId: string): Promise<EditionSummary[]> =>
   db
     .selectFrom('issuedPaper')
-    .select(['id', 'edition', 'issuedOn', 'reason', 'hash'])
+    .select(['id', 'edition', 'issuedOn', 'reason', 'hash', 'afterwards'])
     .where('subjectId', '=', subjectId)
     .where('kind', '=', kind)
     .orderBy('edition')

@@ -5,6 +5,7 @@ import {notFound, orNotFound, pluckIds} from '#lib'
 import {type Ctx, parseQueryParams, show, translatorFor} from '#web'
 import {applyWording} from './draft/apply-choices.ts'
 import {noteCopyForSigning, notePrintedDraft} from './draft/printed-draft.ts'
+import {loadEditionApprovals} from './edition-approval.ts'
 import {parseArchivedDocumentViewModel} from './frozen-content.ts'
 import {buildDocumentVerificationMark} from './imprint.ts'
 import {type EditionSummary, listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
@@ -69,7 +70,7 @@ type ShowIssuedOptions = {
 
 /**
  * Responds with a document's archived copy, or with a draft if it has not been issued yet. If it was corrected after
- * being issued, the query parameter `edition` selects an earlier copy.
+ * being issued, the query parameter `edition` selects an earlier copy by its number, or the last `approved` one.
  */
 export async function showIssuedDocument(
   ctx: Ctx,
@@ -99,9 +100,12 @@ export async function showIssuedDocument(
       may,
       announced(),
     )
-  const requested = Number(parseQueryParams(ctx).edition)
-  const edition = editions.find((each) => each.edition === requested) ?? (drafting ? undefined : editions.at(-1))
-  const {as} = parseQueryParams(ctx)
+  const {as, edition: requested} = parseQueryParams(ctx)
+  const approvals = await loadEditionApprovals(deps, form.name, subjectId)
+  const edition =
+    editions.findLast((each) =>
+      requested === 'approved' ? approvals.has(each.id) : each.edition === Number(requested),
+    ) ?? (drafting ? undefined : editions.at(-1))
   const t = translatorFor(ctx)
   const author = (await form.requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)) ?? null
   const editor = editDocumentWordingPath(form.name, subjectId)
@@ -143,7 +147,8 @@ export async function showIssuedDocument(
   await yieldToEventLoop()
   const notes = [
     ...(await buildSignedOriginalNotes(ctx, deps, {template: form, row, author}, editions)),
-    ...since,
+    // While an amendment is drafted, the warnings for its signer do not concern the archived text.
+    ...since.filter(({forSigner}) => !drafting || !forSigner),
     ...(await listRenamingNotes(deps, row, t)),
     ...editionNotes(ctx, row, editions, t),
   ]
@@ -155,7 +160,8 @@ export async function showIssuedDocument(
   const filled = fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText)
   await yieldToEventLoop()
   const html = redactPassages(filled, may, announced())
-  const document = await layOutDocument({sheet: {html, original, stamp}, notes, isFinal: true})
+  const approval = approvals.get(row.id)
+  const document = await layOutDocument({sheet: {html, original, stamp}, notes, approval, isFinal: true})
   const parts = {wording: true, signing: 'signature' in model, letters: document.letters}
   const actions = [
     ...(author?.stage === 'unsigned' && (await canEditDocumentWording(deps.db, author.stage, editions.at(-1)))

@@ -12,3 +12,6 @@ export const signedCopiesPath = (name: string, subjectId: string): string =>
   `/documents/${name}/${subjectId}/signed-copies`
 
 export const emblemPath = '/documents/emblem'
+
+/** The address of a document's last approved edition, for a record whose print page shows the draft of an amendment. */
+export const approvedEditionPath = (printPath: string): string => `${printPath}?edition=approved`

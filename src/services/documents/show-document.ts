@@ -4,6 +4,7 @@ import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, layoutModel, type Page, parseQueryParams, show, translatorFor, wantsJson} from '#web'
 import type {DocumentVerificationMark} from './imprint.ts'
+import type {DocumentApproval} from './layout/approval.ts'
 import type {ComposedDocument, DocumentSource} from './layout/compose.ts'
 import {layOutDocument, layOutDocumentPage} from './layout/layout-thread.ts'
 import type {LetterFields} from './layout/letter-fields.ts'
@@ -77,6 +78,15 @@ export async function showDraftDocument<Model extends DocumentPage>(
   await sendDocument(ctx, deps, view, model, {notes, isDraft: true})
 }
 
+/** Like `showDocument`, with the approval of a document that is not shown from the archive. */
+export const showApprovedDocument = <Model extends DocumentPage>(
+  ctx: Ctx,
+  deps: Deps,
+  view: string,
+  model: Model,
+  approval: DocumentApproval | null,
+) => sendDocument(ctx, deps, view, model, {notes: [], approval})
+
 /** A document before it is rendered. */
 export type DocumentViewAndModel = {view: string; model: DocumentPage}
 
@@ -115,6 +125,7 @@ type Extras = {
 
 type DraftExtras = Extras & {
   isDraft?: boolean
+  approval?: DocumentApproval | null
   /** Replaces `actions` where they depend on the letters in the rendered sheet. */
   listActions?(letters: LetterFields[]): NonNullable<Extras['actions']>
 }
@@ -128,7 +139,7 @@ export async function sendDocument(
   deps: Deps,
   view: string,
   model: DocumentPage,
-  {isDraft = false, listActions, ...extras}: DraftExtras,
+  {isDraft = false, approval, listActions, ...extras}: DraftExtras,
 ): Promise<void> {
   if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
   const isClean = isCleanCopyRequested(ctx)
@@ -136,6 +147,7 @@ export async function sendDocument(
   const document = await layOutDocument({
     sheet: await renderWithStationery(deps, {view, model}),
     notes: extras.notes,
+    approval,
     copy,
   })
   const otherCopy = {

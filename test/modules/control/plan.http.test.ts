@@ -56,6 +56,9 @@ test('a risk plan can be approved, reported on and revised, and its public page 
   await send(secretary, `${plan}/revision`, {reason: 'มีภารกิจใหม่'})
   await send(secretary, `${plan}/risks/new`, {...risk, risk: 'สินบน'})
   t.notRegex((await live('risk-plan', 2570)) ?? 'สินบน', /สินบน/)
+  const approved = `${plan}/print?edition=approved`
+  t.true((await auditor.client.getJson(plan)).json().prints.some(({href}: {href: string}) => href === approved))
+  t.notRegex((await auditor.client.get(approved)).text, /สินบน|\(ร่าง\)/)
   await decide(await send(secretary, `${plan}/proposal`), 'approve')
   t.regex((await live('risk-plan', 2570)) ?? '', /สินบน/)
   t.notRegex((await auditor.client.get(`${plan}/print?edition=1`)).text, /สินบน/)

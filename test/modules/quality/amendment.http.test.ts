@@ -52,6 +52,8 @@ onceOf(test)(
     const found = await watchForAuditTrailGaps(deps)
     await resubmitForm(t, auditor, `${page}/revision`, {}, 403)
     await resubmitForm(t, chief, (await readPageJson(chief, page)).menu[0].href)
+    const {approvedPrint} = await readPageJson(chief, page)
+    t.regex((await chief.client.get(approvedPrint)).text, /ข้อความแรก.*<p>ทราบ<\/p>/s)
     await resubmitForm(t, chief, `${page}/conclusion`)
     await report(t, office, page, returnForRevisionInput)
     await postAndAssertAccepted(t, chief, `${page}/reopening`)

@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {calculateMatrixRiskLevel, matrixRiskThresholds} from '#modules/audit'
 import {offerRequestSigners, paperApprovalFields, requestDocumentName} from '#services/approvals'
-import {buildDraftLinksNotice, showIssuedDocument, signerNote} from '#services/documents'
+import {approvedEditionPath, buildDraftLinksNotice, showIssuedDocument, signerNote} from '#services/documents'
 import {createSignerSuggestions} from '#services/from-paper'
 import {addMonths, fiscalYearOf, formatDay} from '#thai'
 import {
@@ -75,6 +75,11 @@ function planPage(
     ],
   })
   const unreported = risks.filter(({progress}) => progress === null).length
+  const approvedLink = (which: 'plan' | 'results', print: string) =>
+    hasUnsignedPlanChanges(which, plan, risks) && {
+      label: `${t(`control.${which}`)} (${t('print.approved')})`,
+      href: approvedEditionPath(`${riskPlanPath(id)}/${print}`),
+    }
   return {
     title: t('control.name.plan', {fiscalYear}),
     badge: controlStateBadge(state, t),
@@ -111,7 +116,9 @@ function planPage(
     ],
     prints: [
       {label: t('control.plan'), href: `${riskPlanPath(id)}/print`},
+      approvedOn !== null && approvedLink('plan', 'print'),
       unreported < risks.length && {label: t('control.results'), href: `${riskPlanPath(id)}/results/print`},
+      reportedOn !== null && approvedLink('results', 'results/print'),
     ],
   }
 }

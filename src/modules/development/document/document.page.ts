@@ -1,6 +1,6 @@
 import {type Caller, type Deps, type Translate, translator} from '#core'
 import {loadYearlyDocumentPage, requestDocumentName} from '#services/approvals'
-import {editDocumentWordingPath} from '#services/documents'
+import {approvedEditionPath, editDocumentWordingPath} from '#services/documents'
 import type {Lang} from '#thai'
 import {callout, pageHead} from '#web'
 import {decorationsPath} from '../decoration/decoration.ts'
@@ -23,7 +23,7 @@ export async function developmentDocumentPage(deps: Deps, caller: Caller, docume
   const {id, matter} = document
   const t = translator(lang)
   const path = developmentDocumentPath(id)
-  const {model, isOpen, differences} = await loadYearlyDocumentPage(
+  const {model, isOpen, isApproved, differences} = await loadYearlyDocumentPage(
     deps,
     caller,
     yearlyDevelopmentDocument,
@@ -42,6 +42,7 @@ export async function developmentDocumentPage(deps: Deps, caller: Caller, docume
   return {
     ...pageHead(developmentDocumentTitle(document, t), ...developmentDocumentCrumbs(document, t)),
     ...model,
+    approvedPrint: isApproved ? approvedEditionPath(`${path}/print`) : null,
     more: [
       {label: t('developmentDocument.print'), href: `${path}/print`, icon: 'printer'},
       ...(isOpen ? [] : draftLinks),

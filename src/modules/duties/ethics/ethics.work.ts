@@ -1,6 +1,7 @@
 // The hooks that add ethics content and checks to a duty year.
 import {canSome, type Reader} from '#core'
 import {decisionPath, findOpenDecision, findVisibleDecision} from '#services/approvals'
+import {approvedEditionPath} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {fiscalYearEnd} from '#thai'
 import {type DutyTable, dutySubject} from '../duty.ts'
@@ -38,6 +39,7 @@ async function describeDocument({deps: {db}, caller, duty, t}: DutyPageContext, 
     name: t(ethicsDocumentDefinitions[kind].label),
     text: t(isAmending ? `ethics.amending.${state}` : `ethics.state.${state}`, {day: signed?.closedOn ?? ''}),
     href: latest ? decisionPath(latest.id) : null,
+    approvedPrint: isAmending ? approvedEditionPath(`${ethicsYearPath(duty.id)}/${kind}`) : null,
   }
 }
 

@@ -3,6 +3,7 @@ import {conflict, notFound, once} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {
   decisionPath,
+  findRequestApproval,
   findVisibleDecision,
   listRecordDecisions,
   loadOfficeNames,
@@ -10,7 +11,7 @@ import {
   submissionDateField,
   toBlockViews,
 } from '#services/approvals'
-import {buildDraftLinksNotice, showDocument} from '#services/documents'
+import {buildDraftLinksNotice, showApprovedDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
@@ -290,7 +291,8 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const thai = translator('th')
   const {lines, textOf} = await loadLineOutcomes(deps, list, thai)
   const long = (day: string | null) => day && formatDay(day, 'th', 'long')
-  await showDocument(ctx, deps, 'privacy/retention/print', {
+  const [request] = await listRecordDecisions(deps.db, disposalSubject, list.id)
+  const model = {
     title: disposalListTitle(list),
     crumbs: [],
     back: disposalPath(list.id),
@@ -303,5 +305,6 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
     state: thai(`disposal.state.${list.state}`),
     blocks: toBlockViews([buildDisposalListTable(list, lines, textOf)]),
     signer: list.recordedByName,
-  })
+  }
+  await showApprovedDocument(ctx, deps, 'privacy/retention/print', model, await findRequestApproval(deps.db, request))
 }

@@ -1,6 +1,7 @@
 import {type Action, can} from '#core'
 import type {ApprovalRequestSummary} from '#modules/audit'
 import {decisionStateBadge} from '#services/approvals'
+import {approvedEditionPath} from '#services/documents'
 import type {FileView} from '#services/files'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay} from '#thai'
@@ -197,6 +198,7 @@ function buildPageActions(read: AssessmentPageData, {ability, t}: PageViewerCont
     propose: row.state === 'concluded' && may('propose') ? `${pagePath}/proposal` : null,
     reopen: canReopenAssessment(row) && may('conclude') ? confirm('reopen', 'reopening') : null,
     print: isAssessmentCompleted(row) ? `${pagePath}/print` : null,
+    approvedPrint: isBeingAmended(row) ? approvedEditionPath(`${pagePath}/print`) : null,
     menu: [
       ...(may('edit') ? recordingLinks(row).map(([key, path]) => item(key, 'pencil', path)) : []),
       ...(isSendable ? [item('assessment.report.letter', 'mail', 'letter')] : []),

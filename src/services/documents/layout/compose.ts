@@ -10,6 +10,7 @@ import {
   pageBreak,
 } from '../elements.ts'
 import {parseDocumentHtml} from '../sheet-html.ts'
+import {type DocumentApproval, withApproval} from './approval.ts'
 import {hasSignatureLine, insertLabelAtTopOfDocument, withDraftMark, withoutDraftMark} from './draft-mark.ts'
 import {completeDocumentHead, type HeadOptions} from './head.ts'
 import {formatLetterFooterAndDates} from './letter.ts'
@@ -41,6 +42,7 @@ export type DocumentSource = {
   /** Further documents, each of which starts a new page. With them, no page is numbered. */
   following?: readonly RenderedSheet[]
   notes?: readonly DocumentNote[]
+  approval?: DocumentApproval | null | undefined
   /** If true, the document's pages must not change, so the warnings for the signer get a page of their own. */
   isFinal?: boolean
   /** Adds the label 'draft' or 'unsigned copy', or removes the draft label. Ignored without a signature line. */
@@ -86,8 +88,9 @@ function findElement(node: DocumentElement, matches: (node: DocumentElement) => 
   return undefined
 }
 
-export function composeDocument({sheet, following = [], notes = [], isFinal, copy}: DocumentSource): ComposedDocument {
-  const first = 'head' in sheet ? layOutRenderedSheet(sheet) : layOutArchivedSheet(sheet)
+export function composeDocument(source: DocumentSource): ComposedDocument {
+  const {sheet, following = [], notes = [], approval, isFinal, copy} = source
+  const first = withApproval('head' in sheet ? layOutRenderedSheet(sheet) : layOutArchivedSheet(sheet), approval)
   const main = following.reduce(appendDocument, withWarningsForSigner(first, notes, isFinal))
   const isSigned = hasSignatureLine(main)
   const urgency = findElement(main, (node) => hasClass(node, 'urgency'))

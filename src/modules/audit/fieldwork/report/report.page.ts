@@ -1,5 +1,6 @@
 import {type Action, can, type Translate} from '#core'
 import {decisionPath, decisionStateBadge, isSuccessfulDecisionState} from '#services/approvals'
+import {approvedEditionPath} from '#services/documents'
 import {formatDay} from '#thai'
 import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
@@ -123,6 +124,8 @@ export function engagementReportPage(read: EngagementReportPageData, reader: Pag
     revise: report && isReportDecided(report) && may('propose') ? `${path}/revision` : null,
     dropRevision: draft && reports.some(isReportDecided) && may('propose') ? `${path}/revision/removal` : null,
     print: report ? `${path}/print` : null,
+    approvedPrint:
+      report && !isReportDecided(report) && reports.some(isReportDecided) ? approvedEditionPath(`${path}/print`) : null,
     coveringLetter: reports.some(isReportDecided) ? `${path}/letter` : null,
     letter: engagement.draftIssuedOn === null ? null : `${path}/draft-letter`,
     editions: reports.map((each) => ({

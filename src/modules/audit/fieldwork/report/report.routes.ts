@@ -2,11 +2,16 @@
 
 import {type Action, can, type Deps, type Translate, translator} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
-import {isSuccessfulDecisionState, listRecordDecisions, parseDecisionContent} from '#services/approvals'
+import {
+  findRequestApproval,
+  isSuccessfulDecisionState,
+  listRecordDecisions,
+  parseDecisionContent,
+} from '#services/approvals'
 import {
   type DocumentNote,
   findLastEditionNumber,
-  showDocument,
+  showApprovedDocument,
   showDraftDocument,
   showIssuedDocument,
   signerNote,
@@ -286,7 +291,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const {proposedOn: day, proposedByName: signerName} = approvalRequest
   const {model} = await buildMemoToGovernor(deps, deps.db, content, {day, back, signerName})
   if (!isSuccessfulDecisionState(approvalRequest.state)) return showDraftDocument(ctx, deps, 'audit/print', model)
-  await showDocument(ctx, deps, 'audit/print', model)
+  await showApprovedDocument(ctx, deps, 'audit/print', model, await findRequestApproval(deps.db, approvalRequest))
 }
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {

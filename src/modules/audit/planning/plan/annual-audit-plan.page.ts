@@ -1,6 +1,7 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {pluckIds, readJson} from '#lib'
 import {decisionStateBadge} from '#services/approvals'
+import {approvedEditionPath} from '#services/documents'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {defineSimpleListPage} from '#services/lists'
 import {fiscalYearOf, formatBaht, formatDay} from '#thai'
@@ -172,6 +173,10 @@ export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: Pa
     publish: plan.approvedOn !== null && may('propose') ? `${path}/publication` : null,
     compare: inner ? `${path}/comparison` : null,
     print: inner ? `${path}/print` : null,
+    approvedPrint:
+      inner && plan.approvedOn !== null && editions[0]?.state !== 'approved'
+        ? approvedEditionPath(`${path}/print`)
+        : null,
     menu: edits ? buildDraftActionMenu(path, may('propose'), t) : [],
     editions: inner
       ? editions.map((each) => ({

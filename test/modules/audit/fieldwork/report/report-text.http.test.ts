@@ -127,6 +127,22 @@ test('a mistyped covering letter number is corrected in the distribution list, a
   t.like(await readPageJson(auditor, letter), {letter: null, enclosed: 'รายงานผลการตรวจสอบ ฉบับที่ 2 จำนวน 1 ชุด'})
 })
 
+test('each decided version of a report shows its own decision, also while it is amended and when it is emailed', async (t) => {
+  const office = await decided(t, instructionDecisionInput)
+  const {deps, auditor, chief, governor, engagementId, report, sendsUp} = office
+  const ordered = /ทราบ และสั่งการตามที่เสนอ ?\(/
+  const papers = await auditDocumentEmailSource.papers(deps, auditor.caller, engagementId)
+  const content = await papers.find(({name}) => name === 'report')?.contentFor(null)
+  t.regex(content?.enclosures?.at(-1)?.document.json ?? '', /"ทราบ และสั่งการตามที่เสนอ"/)
+  t.is((await readPageJson(auditor, report)).approvedPrint, null)
+  await postAndAssertAccepted(t, chief, `${report}/revision`, {reason: 'แก้บทสรุป'})
+  t.notRegex(await fetchPageText(auditor, `${report}/print`), ordered)
+  t.regex(await fetchPageText(auditor, (await readPageJson(auditor, report)).approvedPrint), ordered)
+  await postAndAssertAccepted(t, governor, `${await sendsUp()}/signature`, acknowledgeDecisionInput)
+  t.regex(await fetchPageText(auditor, `${report}/print`), /ภายใน ?ทราบ ?\(/)
+  t.regex(await fetchPageText(auditor, `${report}/print?edition=1`), ordered)
+})
+
 test('the covering letter is emailed with the report only once the letter has a number', async (t) => {
   const {deps, auditor, engagementId, sends} = await decided(t, instructionDecisionInput)
   async function enclosed() {
