@@ -119,5 +119,5 @@ test('changing any field of an order or line changes the printed text, for every
     }
   }
   t.deepEqual(unprinted, [])
-  t.is(texts.size, orderKinds.length * 2)
+  t.is(texts.size, orderKinds.length * 2 - 1, 'a cancellation names only the people of the order that it cancels')
 })
