@@ -191,6 +191,7 @@
 -- 0205-ledger-descriptions
 -- 0206-stated-pay-and-former-category
 -- 0207-former-response-due-date
+-- 0208-request-facts
 -- 0211-copies-for-signing
 
 CREATE TABLE IF NOT EXISTS event (
@@ -822,7 +823,7 @@ CREATE TABLE IF NOT EXISTS decision (
   state text not null check (length(state) <= 60 and substr(state, -1) <> ' '),
   closed_at text,
   closed_on text check (closed_on like '____-__-__'),
-  version integer not null, differences text, to_amend_since text check (to_amend_since like '____-__-__'),
+  version integer not null, differences text, to_amend_since text check (to_amend_since like '____-__-__'), facts text,
   foreign key (unit_id) references unit (id)
 ) strict;
 

@@ -4,21 +4,12 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {lockVisibleDecision, selectRequestsNeedingAmendment, updateDecision} from './decision.store.ts'
-import {loadApprovalKind, parseSignedDocumentDifferences} from './decision.ts'
+import {loadApprovalKind} from './decision.ts'
 import {findRequestSourceChanges, findRequestTextDifferences} from './differences.ts'
 import {maskRequestReason} from './remarks.ts'
 import {isSecretRequest} from './secret-request.ts'
 import {buildDecisionEvent} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
-
-/**
- * Serialises the stored differences between a signed document and the current data, without their column headings.
- * Earlier releases stored no headings, so the same differences would otherwise not compare as equal.
- */
-const withoutHeadings = (differences: string | null | undefined): string =>
-  JSON.stringify(parseSignedDocumentDifferences(differences ?? '[]'), (name, value) =>
-    name === 'labelled' ? undefined : value,
-  )
 
 /**
  * Compares a document that was signed on paper with the current data. Any differences are stored, and the approval
@@ -36,7 +27,7 @@ export async function recordDifferencesFromSignedDocument(
   if (!found) throw conflict('decision.problem.changedSince')
   found.unshift(...(await findRequestSourceChanges(deps, tx.db, decision, on)))
   const differences = JSON.stringify(found)
-  if (found.length === 0 || withoutHeadings(differences) === withoutHeadings(decision.differences)) return
+  if (found.length === 0 || differences === decision.differences) return
   await updateDecision(tx.db, decision, {differences, toAmendSince: tx.today})
   tx.record(buildDecisionEvent('signed-with-differences', decision))
 }

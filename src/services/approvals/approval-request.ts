@@ -26,6 +26,7 @@ import type {
 import type {DocumentInterestedParties, SignerCheckContext} from '#services/from-paper'
 import {type Day, type Lang, parseTextIntoBlocks} from '#thai'
 import type {Fact} from '#web'
+import type {RequestFacts} from './facts.ts'
 import type {RecordNumbering} from './record-numbering.ts'
 
 export {type DocumentBlock, type DocumentBody, toBlockViews, toDocumentView} from '#services/documents'
@@ -44,6 +45,14 @@ export type ApprovalRequest = {
   document: DocumentBody
   /** The wording template that makes `document` editable before it is submitted. `buildBodyFromStandardWording` returns both fields. */
   wording?: Wording | undefined
+  /**
+   * The values that the title and the text state, which are stored at submission and compared with the records. Each
+   * placeholder of `wording` that is a phrase counts without being listed. Set a placeholder that holds Mukda's own
+   * words to undefined, or to a `codedFact`.
+   */
+  facts: RequestFacts
+  /** The text that today's records give, if `document` is a copy that the record saved at submission. */
+  redrawn?: DocumentBody
   /** The action requested of the final approver. If omitted, the request asks for approval. */
   asks?: 'information' | 'orders'
   /** The names of people and units in the document, by id. Left out where none of these names can change. */
@@ -156,14 +165,13 @@ export type ApprovalKind = {
   ): Promise<ApprovalRequest | null>
   /**
    * Lists the record's calculated figures that are out of date because their source records have changed. Comparing the
-   * document's text with the submitted text would not reveal these. A request type that implements this hook must
+   * document's facts with the submitted facts would not reveal these. A request type that implements this hook must
    * itself track any amendments that become necessary.
    */
   outdated?(deps: Deps, db: Reader, subjectId: string): Promise<Message[]>
   /**
-   * Lists what has changed in the underlying data since the approval request was submitted. Implement this if `draw`
-   * builds the document from a saved snapshot. That document never changes, so the usual text comparison would detect
-   * nothing. `on` is the signature date. Everyone who can read the request sees the list.
+   * Lists the changes since submission that `facts` cannot show, because finding them needs `deps` or the signature
+   * date `on`. Everyone who can read the request sees the list.
    */
   drifted?(deps: Deps, db: Reader, request: SubmittedRequest, on: Day): Promise<Message[]>
   /**

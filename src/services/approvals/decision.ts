@@ -5,13 +5,7 @@ import {z} from 'zod'
 import {type Ability, can, listDeclaredDocuments, type Module} from '#core'
 import {createImmutableJsonReader} from '#lib'
 import {readDocumentBody} from '#services/documents'
-import type {
-  ApprovalKind,
-  ApprovalRequest,
-  DocumentBlock,
-  DocumentBody,
-  RequestedApproverAction,
-} from './approval-request.ts'
+import type {ApprovalKind, ApprovalRequest, DocumentBody, RequestedApproverAction} from './approval-request.ts'
 import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
 export const decisionsPath = '/decisions'
@@ -77,41 +71,6 @@ export const hashRequestContent = ({title, amount, document}: FrozenContent): st
   createHash('sha256')
     .update(JSON.stringify([title, amount, document]))
     .digest('hex')
-
-/**
- * Whether two requests have the same text, ignoring layout and spaces before Thai words. Those carry no meaning and
- * vary between releases: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
- */
-export const hasEquivalentText = (one: FrozenContent, other: FrozenContent): boolean =>
-  toComparableText(one) === toComparableText(other) ||
-  // Earlier releases split tab-aligned text into different tables, so tables of different sizes are compared as plain
-  // text.
-  (tableSizes(one) !== tableSizes(other) &&
-    toComparableText(withoutTables(one)) === toComparableText(withoutTables(other)))
-
-const tableSizes = ({document}: FrozenContent): string =>
-  document.blocks.flatMap((block) => (block.kind === 'table' ? block.rows.map((row) => row.length) : [])).join()
-
-function withoutTables(request: FrozenContent): FrozenContent {
-  const blocks = request.document.blocks.map((block): DocumentBlock => {
-    if (block.kind !== 'table') return block
-    const cells = [block.head, ...block.rows].flat()
-    return {kind: 'text', text: cells.flatMap(({text}) => text || []).join(' ')}
-  })
-  return {...request, document: {...request.document, blocks}}
-}
-
-const toComparableText = ({title, amount, document}: FrozenContent): string =>
-  JSON.stringify([title, amount, {...document, blocks: document.blocks.map(blockToText).join(' ')}]).replace(
-    / (?=[ก-ฮเ-ไ])/g,
-    '',
-  )
-
-function blockToText(block: DocumentBlock): string {
-  if (block.kind === 'list') return block.items.map(({marker, text}) => `${marker} ${text}`).join(' ')
-  if (block.kind === 'labelled') return `${block.label} ${block.text}`.trim()
-  return block.kind === 'text' ? block.text : JSON.stringify(block)
-}
 
 export const parseDecisionContent = ({content}: Pick<DecisionTable, 'content'>): DocumentBody =>
   readDocumentBody(content)

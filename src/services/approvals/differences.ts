@@ -1,22 +1,25 @@
 // Compares a frozen approval request with the current records. Submitting, signing and issuing all use these checks.
+
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {conflict, type Message} from '#lib'
 import {blockToPlainLines} from '#services/documents'
+import {formatBaht} from '#thai'
 import {confirmButton} from '#web'
-import type {DocumentBlock, DocumentBody} from './approval-request.ts'
+import type {DocumentBlock} from './approval-request.ts'
 import type {VisibleDecision} from './decision.store.ts'
+import {hashRequestContent, loadApprovalKinds, parseDecisionContent, parseNamesAtSubmission} from './decision.ts'
 import {
-  hasEquivalentText,
-  hashRequestContent,
-  loadApprovalKinds,
-  parseDecisionContent,
-  parseNamesAtSubmission,
-} from './decision.ts'
+  compareFacts,
+  describeChangedFact,
+  parseStoredFacts,
+  type RequestFacts,
+  type StoredFacts,
+  toStoredFacts,
+} from './facts.ts'
+import {compareFactsWithText, type TitledDocument} from './facts-in-text.ts'
 import {buildApprovalRequest} from './request-wording.ts'
 import {loadRedactedContent} from './secret-request.ts'
 import type {DecisionTable} from './tables.ts'
-
-type TitledDocument = DocumentBody & {title?: string}
 
 const collectLines = ({title = '', opening, blocks, attached = [], closing}: TitledDocument) =>
   new Set([title, opening, ...[...blocks, ...attached].flatMap(blockToPlainLines), closing])
@@ -52,16 +55,10 @@ function quotedLines(
 }
 
 /**
- * Compares a frozen document with its current version and returns the removed and added lines, alternating. The result
- * is empty if the texts are equivalent.
+ * Compares two documents and returns the removed and added lines, alternating. Both must be built in today's wording,
+ * for example from stored figures and from today's figures.
  */
 export function diffDocumentLines(frozen: TitledDocument, now: TitledDocument): Message[] {
-  const whole = ({title = '', opening, blocks, attached = [], closing}: TitledDocument) => ({
-    title,
-    amount: null,
-    document: {opening, blocks, attached, closing},
-  })
-  if (hasEquivalentText(whole(frozen), whole(now))) return []
   const before = collectLines(frozen)
   const after = collectLines(now)
   const removed = quotedLines('decision.difference.onPaper', before.difference(after), frozen)
@@ -70,30 +67,20 @@ export function diffDocumentLines(frozen: TitledDocument, now: TitledDocument): 
   return pairs.flat().filter((each) => each !== undefined)
 }
 
-/**
- * Returns the lines of `parts` that the frozen document does not contain, ignoring layout. Use this when only parts of
- * a document are compared.
- */
-export function findLinesMissingFromDocument(frozen: DocumentBody, parts: DocumentBlock[]): Message[] {
-  const unspaced = (text: string) => text.replace(/\s/g, '')
-  const whole = unspaced(frozen.blocks.flatMap(blockToPlainLines).join(''))
-  const tables = frozen.blocks.filter((block) => block.kind === 'table')
-  const frozenRows = tables.flatMap(({head, rows}) => [head, ...rows])
-  // Older Mukda versions split tab-separated text into table columns differently. A row therefore counts as unchanged
-  // if it has the same text as a stored row once the cells are joined.
-  const wasInOtherColumns = (cells: string[]) =>
-    frozenRows.some(
-      (row) => row.length !== cells.length && unspaced(row.map(({text}) => text).join('')) === unspaced(cells.join('')),
-    )
-  const missing = parts
-    .flatMap(blockToPlainLines)
-    .filter((text) => !whole.includes(unspaced(text)) && !wasInOtherColumns(text.split(' · ')))
-  return quotedLines('decision.difference.inRecords', missing, {blocks: parts})
-}
+const compareWithStored = (decision: DecisionTable, today: TitledDocument, facts: StoredFacts): Message[] =>
+  decision.facts
+    ? compareFacts(parseStoredFacts(decision.facts), facts)
+    : compareFactsWithText({...parseDecisionContent(decision), title: decision.title}, today, facts)
+
+/** Compares only some facts of a request with their values today. `today` is the text that states these values. */
+export const compareRequestFacts = (decision: DecisionTable, today: TitledDocument, facts: RequestFacts): Message[] =>
+  compareWithStored(decision, today, toStoredFacts(facts))
+
+const formatAmount = (satang: number | null): string => (satang === null ? '' : formatBaht(satang))
 
 /**
- * Lists the differences between a request's frozen text and the text that its record produces now, ignoring changed
- * names. Returns null if the record is gone or the frozen text does not match its hash.
+ * Lists the differences between the facts of a request's text and today's facts. Returns null if the record is gone or
+ * the stored text does not match its hash.
  */
 export async function findRequestTextDifferences(
   deps: Deps,
@@ -109,9 +96,12 @@ export async function findRequestTextDifferences(
     }))
   const frozen = {...decision, document: parseDecisionContent(decision)}
   if (!now || hashRequestContent(frozen) !== decision.contentHash) return null
-  if (hasEquivalentText(frozen, now)) return []
-  const lines = diffDocumentLines({...frozen.document, title: frozen.title}, {...now.document, title: now.title})
-  return lines.length > 0 ? lines : [{key: 'decision.difference.other'}]
+  const differences = compareWithStored(decision, {...(now.redrawn ?? now.document), title: now.title}, now.facts)
+  if (now.amount === decision.amount) return differences
+  return [
+    ...differences,
+    describeChangedFact('จำนวนเงิน (บาท)', formatAmount(decision.amount), formatAmount(now.amount)),
+  ]
 }
 
 export async function findRequestSourceChanges(

@@ -47,7 +47,7 @@ export {
   withdrawReturnedRequest,
 } from './decision.actions.ts'
 export {decisionStateBadge} from './decision.page.ts'
-export {
+export {decisionById,
   findLastSignerComment,
   findOpenDecision,
   findVisibleDecision,
@@ -66,12 +66,14 @@ export {
 } from './decision.ts'
 export {
   assertNoDifferences,
+  compareRequestFacts,
   diffDocumentLines,
   differencesNotice,
-  findLinesMissingFromDocument,
   listRequestDifferences,
 } from './differences.ts'
 export {findRequestApproval} from './edition-approval.ts'
+export {codedFact, describeChangedFact, type FactRow, type RequestFacts} from './facts.ts'
+export {compareFactsWithText} from './facts-in-text.ts'
 export {toDocumentBlocks} from './live-blocks.ts'
 export {
   assessDutyWaiverConflictOfInterest,
@@ -96,7 +98,12 @@ export {
   offerRequestSigners,
   type RequestDocument,
 } from './request-document.ts'
-export {buildApprovalRequest, requestDocumentName} from './request-wording.ts'
+export {
+  buildApprovalRequest,
+  buildBodyAsSubmitted,
+  freezeShippedWording,
+  requestDocumentName,
+} from './request-wording.ts'
 export {findFormToAdvanceApproval, findFormToCorrectSignature, findPendingSignatureForm} from './resolving-forms.ts'
 export {
   buildSignatureBlockLines,

@@ -25,6 +25,8 @@ export type DecisionTable = {
   amount: number | null
   content: string
   contentHash: string
+  /** The facts that `content` states, as JSON. Null if an earlier release submitted the request. */
+  facts: string | null
   names: Json<Record<string, string>> | null
   note: string | null
   proposedBy: string | null

@@ -96,6 +96,7 @@ export async function correctTranscribedText(
     ...after,
     amount: drawn.amount,
     content: JSON.stringify(drawn.document),
+    facts: JSON.stringify(drawn.facts),
     names: JSON.stringify({...names, ...drawn.names}),
   })
   const before = {title: decision.title, contentHash: decision.contentHash}
@@ -106,7 +107,7 @@ export async function correctTranscribedText(
   const facts = [
     {label: 'textCorrection.part', value: part},
     ...(await fieldFacts(tx, deps, events)),
-    ...lineFacts(differences),
+    ...differences.flatMap(describeDifference),
   ]
   await replacePaperEntry(tx, deps, entry, {label: 'textCorrection.title', reason, facts, alert: correction.alert})
 }
@@ -126,21 +127,11 @@ async function fieldFacts({db}: Tx, deps: Deps, events: NewEvent[]) {
   }))
 }
 
-/**
- * Lists the removed and added lines of the text. Item numbers are ignored, because removing one item renumbers all
- * later items.
- */
-function lineFacts(differences: Message[]) {
-  const lines = (side: string) =>
-    new Set(
-      differences
-        .filter(({key}) => key === side)
-        .map(({values}) => String(values?.text).replace(/^\p{Nd}+(\.? ·|\.) /u, '')),
-    )
-  const before = lines('decision.difference.onPaper')
-  const after = lines('decision.difference.inRecords')
-  return [
-    ...[...before.difference(after)].map((value) => ({label: 'textCorrection.before', value})),
-    ...[...after.difference(before)].map((value) => ({label: 'textCorrection.after', value})),
-  ]
+/** Lists what the text stated before the correction and what it states after it. */
+function describeDifference({key, values = {}}: Message) {
+  const before = (value: unknown) => ({label: 'textCorrection.before', value: String(value)})
+  const after = (value: unknown) => ({label: 'textCorrection.after', value: String(value)})
+  if (key === 'decision.difference.changed')
+    return [before(`${values.label}: ${values.was}`), after(`${values.label}: ${values.is}`)]
+  return key === 'decision.difference.onPaper' ? before(values.text) : after(values.text)
 }

@@ -114,12 +114,12 @@ export {
   redactModelPassages,
   redactPassages,
 } from './withheld.ts'
-export {loadBodyWithCustomWording} from './wording/current-wording.ts'
+export {loadBodyWithCustomWording, loadWordingFacts} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
 export {createRestrictedAmountMarker} from './wording/typed-facts.ts'
 export {copyWording} from './wording/wording.actions.ts'
 export {findCustomWording} from './wording/wording.store.ts'
-export {buildBodyFromStandardWording, type PlaceholderValue, type Wording} from './wording/wording.ts'
+export {validateWording,buildBodyFromStandardWording, type PlaceholderValue, type Wording} from './wording/wording.ts'
 
 export const documents: Module = {
   name: 'documents',

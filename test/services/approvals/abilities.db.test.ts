@@ -201,6 +201,7 @@ const decisionLike: DecisionTable = {
   amount: null,
   content: '{}',
   contentHash: '0'.repeat(64),
+  facts: null,
   names: null,
   note: null,
   proposedBy: null,

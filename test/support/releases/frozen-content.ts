@@ -24,6 +24,7 @@ import {readSignedLeaveForm} from '#modules/personnel/leave/as-signed.ts'
 import {parseValuesBeforeOrder} from '#modules/personnel/order/values-before.ts'
 import {readSamplePopulation} from '#modules/quality/sample/engagement-sample.ts'
 import {parseRequestNamesSnapshot, parseSignedDocumentDifferences} from '#services/approvals/decision.ts'
+import {parseStoredFacts} from '#services/approvals/facts.ts'
 import {readSignedSnapshot} from '#services/approvals/signed-snapshot.ts'
 import {readDocumentBody} from '#services/documents/body.ts'
 import {parseArchivedDocumentViewModel, readSignatureLines} from '#services/documents/frozen-content.ts'
@@ -50,6 +51,7 @@ const readers: Record<string, (json: string, row: Row) => unknown> = {
   'controlReview.signature': readSignatureLines,
   'decision.content': readDocumentBody,
   'decision.differences': parseSignedDocumentDifferences,
+  'decision.facts': parseStoredFacts,
   'decisionStep.signature': readSignatureLines,
   'disclosure.content': parseDisclosureSnapshot,
   'docketStep.paper': readStepDocument,

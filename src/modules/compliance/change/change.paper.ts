@@ -4,6 +4,7 @@ import {
   type ApprovalKind,
   assessDutyWaiverConflictOfInterest,
   buildLabelledDocumentBlocks,
+  codedFact,
   createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
@@ -19,14 +20,10 @@ import {ruleChangeById, ruleChanges} from './change.store.ts'
 import {type BreachRemovedByChange, parseChangeSummary, parseRemovedBreaches, ruleChangeApprovalKey} from './change.ts'
 import {calculateCurrentImpact} from './impact.actions.ts'
 
-/**
- * The former label for a departure from good practice, used in old approval requests that did not store their label.
- */
-const earlierMissedLabel = 'ไม่ได้ตามแนวปฏิบัติ'
-
-function removedBlocks(removed: BreachRemovedByChange[], keeper: string, missedLabel: string): DocumentBlock[] {
+function removedBlocks(removed: BreachRemovedByChange[], keeper: string): DocumentBlock[] {
   if (removed.length === 0) return []
-  const outcome = (missed: boolean) => (missed ? missedLabel : translator('th')('statement.column.breached'))
+  const outcome = (missed: boolean) =>
+    translator('th')(missed ? 'statement.column.missed' : 'statement.column.breached')
   const rows = removed.flatMap(({name, missed}) =>
     name ? [[name.label, name.unit, outcome(missed)].map(documentCell)] : [],
   )
@@ -70,10 +67,6 @@ export const ruleChangeApproval: ApprovalKind = {
     const {title, lines} = parseChangeSummary(change, 'th')
     const kind = translator('th')(`ruleChange.kind.${change.kind}`)
     const names = createSubmittedNameLookup(frozen)
-    const missedLabel = names.say(
-      'missedLabel',
-      frozen ? earlierMissedLabel : translator('th')('statement.column.missed'),
-    )
     // A draft shows no figures, because the impact is recalculated on submission.
     const isDraft = change.state === 'draft'
     const body = buildBodyFromStandardWording({
@@ -87,7 +80,7 @@ export const ruleChangeApproval: ApprovalKind = {
         เหตุผล: buildLabelledDocumentBlocks('เหตุผล', change.reason),
         วันที่ทดลองตรวจ: formatDay(impactOn, 'th', 'long'),
         จำนวนรายการที่เปลี่ยน: isDraft ? '(คำนวณเมื่อเสนอ)' : formatNumber(impactCount ?? 0),
-        รายการที่พ้นจากการนับ: isDraft ? [] : removedBlocks(parseRemovedBreaches(change), change.keeper, missedLabel),
+        รายการที่พ้นจากการนับ: isDraft ? [] : removedBlocks(parseRemovedBreaches(change), change.keeper),
       },
     })
     const unitName = names.say(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
@@ -97,6 +90,13 @@ export const ruleChangeApproval: ApprovalKind = {
       title: `ขออนุมัติ${kind} ${title}`.slice(0, 250),
       amount: null,
       ...body,
+      facts: {
+        ประเภทการเปลี่ยนแปลง: codedFact(change.kind, kind),
+        จำนวนรายการที่เปลี่ยน: formatNumber(impactCount ?? 0),
+        รายละเอียดการเปลี่ยนแปลง: lines.join('\n'),
+        เหตุผล: change.reason,
+        รายการที่พ้นจากการนับ: parseRemovedBreaches(change).length,
+      },
       names: names.usedNames,
     }
   },

@@ -158,6 +158,8 @@ export const statementApproval: ApprovalKind = {
       unitName: (await loadUnitNamesById(db, [row.unitId])).get(row.unitId) ?? '',
       title,
       amount: null,
+      // The statement's figures are stored with the edition, and `drifted` compares them.
+      facts: {ปีงบประมาณ: row.fiscalYear, ฉบับที่: row.edition},
       document: {
         opening: `ด้วยได้จัดทำ${title} เสร็จแล้ว มีสาระสำคัญ ดังนี้`,
         blocks: summary,

@@ -1,15 +1,19 @@
 // The risk plan and the report on its results, as approval requests, printed documents and public pages.
 
-import {type Tx, translator} from '#core'
+import {type Reader, type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {calculateMatrixRiskLevel, matrixRiskThresholds} from '#modules/audit'
 import {
   type ApprovalKind,
   assessPlanApprovalConflictOfInterest,
+  codedFact,
   createSubmittedNameLookup,
+  type FactRow,
   findExpectedSigner,
+  findOpenDecision,
   isSuccessfulDecisionState,
   listRecordDecisions,
+  parseDecisionContent,
   textBlock,
 } from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
@@ -88,12 +92,41 @@ const grid = (columns: readonly Column[], risks: readonly RiskTable[]) => ({
 const levelsExplanation = (): string =>
   `ระดับความเสี่ยงคิดจากโอกาสคูณผลกระทบ ตั้งแต่ ${matrixRiskThresholds.medium} เป็นปานกลาง ตั้งแต่ ${matrixRiskThresholds.high} เป็นสูง`
 
-function blocksOf(which: PlanDocumentKind, risks: readonly RiskTable[], hasDoubtInBody = false) {
+function blocksOf(which: PlanDocumentKind, risks: readonly RiskTable[]) {
   const {head, rows} = grid([...forms[which].columns, owner], risks)
-  return [
-    textTableBlock(head, rows),
-    textBlock(hasDoubtInBody ? translator('th')('control.levels', matrixRiskThresholds) : levelsExplanation()),
-  ]
+  return [textTableBlock(head, rows), textBlock(levelsExplanation())]
+}
+
+const toCodedFact = (group: string, code: string | null) =>
+  codedFact(code, code ? getThaiInternalControlMessage(`${group}.${code}`) : '')
+
+const toRiskFacts = (which: PlanDocumentKind, risk: RiskTable): FactRow => ({
+  id: risk.id,
+  ความเสี่ยง: risk.risk,
+  ประเภท: toCodedFact('kind', risk.kind),
+  ภารกิจ: risk.process,
+  โอกาส: risk.likelihood,
+  ผลกระทบ: risk.impact,
+  วิธีจัดการ: toCodedFact('response', risk.response),
+  มาตรการ: risk.measure,
+  ผู้รับผิดชอบ: risk.owner,
+  ...(which === 'plan'
+    ? {กำหนดเสร็จ: formatShortThaiDate(risk.dueOn)}
+    : {
+        สถานะการดำเนินการ: toCodedFact('progress', risk.progress),
+        ผลการดำเนินการ: risk.progressWords,
+        โอกาสที่เหลืออยู่: risk.likelihoodAfter,
+        ผลกระทบที่เหลืออยู่: risk.impactAfter,
+      }),
+})
+
+/** Returns the table and its explanation as the pending request states them, or undefined if none is pending. */
+async function readSubmittedBlocks(db: Reader, which: PlanDocumentKind, id: string) {
+  const request = await findOpenDecision(db, riskPlanSubject, id)
+  if (request?.matter !== controlApprovalTypes[which]) return undefined
+  const {blocks} = parseDecisionContent(request)
+  const at = blocks.findIndex(({kind}) => kind === 'table')
+  return blocks.slice(at, at + 2)
 }
 
 const titleOf = (which: PlanDocumentKind, {fiscalYear}: RiskPlanTable) =>
@@ -117,7 +150,8 @@ const sheet = (which: PlanDocumentKind): DocumentTemplate => ({
     const risks = await listPlannedRisks(db, id)
     if (!plan) return null
     const title = titleOf(which, plan)
-    const leaf = {form: null, wide: true as const, head: [plan.province, title], blocks: blocksOf(which, risks)}
+    const blocks = (await readSubmittedBlocks(db, which, id)) ?? blocksOf(which, risks)
+    const leaf = {form: null, wide: true as const, head: [plan.province, title], blocks}
     const on = hasUnsignedPlanChanges(which, plan, risks) ? null : plan.signedOn
     const toSign = {matter: controlApprovalTypes[which], subjectId: id, unitId: plan.unitId, day: on}
     const {lines} = await findExpectedSigner(deps, db, toSign)
@@ -191,14 +225,11 @@ const approvalKind = (which: PlanDocumentKind): ApprovalKind => ({
     const title = titleOf(which, plan)
     const unitName = say(plan.unitId, plan.province)
     const corruption = risks.filter(({kind}) => kind === 'corruption').length
-    // Older approval requests printed the caveat about risk levels in the document's body instead of in a note. They
-    // must be regenerated in the same way, so that their text stays as submitted.
-    const hasDoubtInBody = say('doubtPlace', names ? 'body' : 'note') === 'body'
     const body = buildBodyFromStandardWording({
       kind: controlApprovalTypes[which],
       unitId: plan.unitId,
       shipped: shippedRequests[which],
-      required: {ตารางความเสี่ยง: blocksOf(which, risks, hasDoubtInBody)},
+      required: {ตารางความเสี่ยง: blocksOf(which, risks)},
       optional: {
         ชื่อเอกสาร: title,
         จังหวัด: unitName,
@@ -207,7 +238,12 @@ const approvalKind = (which: PlanDocumentKind): ApprovalKind => ({
       },
     })
     const asks = which === 'results' && {asks: 'information' as const}
-    return {unitId: plan.unitId, unitName, title, amount: null, ...body, names: usedNames, ...asks}
+    const facts = {
+      ชื่อเอกสาร: undefined,
+      ปีงบประมาณ: plan.fiscalYear,
+      ความเสี่ยง: risks.map((risk) => toRiskFacts(which, risk)),
+    }
+    return {unitId: plan.unitId, unitName, title, amount: null, ...body, facts, names: usedNames, ...asks}
   },
   async ended(tx, id, {state, on, signature = []}) {
     const plan = await riskPlans.locked(tx, id, null)

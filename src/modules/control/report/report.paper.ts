@@ -1,15 +1,18 @@
 // The province's four internal control forms (ปค.1, 4, 5 and 6), and the approval request by which the governor signs
 // them.
 
+import type {Reader} from '#core'
 import {conflict} from '#lib'
 import {
   type ApprovalKind,
   type DocumentBlock,
   findExpectedSigner,
+  findOpenDecision,
   formatSignerNameLine,
   headingBlock,
   linesToBlocks,
   listRecordDecisions,
+  parseDecisionContent,
   textBlock,
 } from '#services/approvals'
 import {
@@ -35,6 +38,7 @@ import {
   paperOnlyFormPlaceholder,
 } from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
+import {listControlReportFacts} from './report.facts.ts'
 import {controlReports, findControlReview, reportById} from './report.store.ts'
 import {isDisputedByAuditors, type MergedReport, parseMergedReport} from './report.ts'
 
@@ -129,6 +133,19 @@ const signedByGovernor = {
 const titleOf = (form: number, {fiscalYear}: ReportTable, {province}: MergedReport) =>
   `ปค.${form} ปีงบประมาณ ${fiscalYear} ${province}`
 
+/** Gives a form the text that the pending request embeds, so that the form is archived as it was submitted. */
+async function withSubmittedBlocks(db: Reader, id: string, page: ControlFormPage): Promise<ControlFormPage> {
+  const request = await findOpenDecision(db, reportSubject, id)
+  const embedded = request ? parseDecisionContent(request).blocks : []
+  const startsWith = (name: string) => (block: DocumentBlock) => block.kind === 'heading' && block.text.startsWith(name)
+  const start = embedded.findIndex(startsWith(`${page.form} `))
+  if (start < 0) return page
+  const rest = embedded.slice(start + (page.to ? 2 : 1))
+  const next = rest.findIndex(startsWith('แบบ ปค.'))
+  // The last form ends with a table. Paragraphs after it belong to the office's own wording of the request.
+  return {...page, blocks: rest.slice(0, next < 0 ? rest.findLastIndex(({kind}) => kind === 'table') + 1 : next)}
+}
+
 const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
   name: `control-form-${form}`,
   view: controlPrintViewName,
@@ -142,7 +159,7 @@ const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
     const signing = {signature, on, unsigned: lines, isUp: report.state === 'proposed'}
     const leaf = merged.onPaper
       ? {form: `แบบ ปค.${form}`, head: [titleOf(form, report, merged)], blocks: [textBlock(paperOnlyFormPlaceholder)]}
-      : signedByGovernor[form](report, merged, await findControlReview(db, id))
+      : await withSubmittedBlocks(db, id, signedByGovernor[form](report, merged, await findControlReview(db, id)))
     return buildControlDocument(titleOf(form, report, merged), reportPath(id), [leaf], signing)
   },
   unkept: unarchivedDocumentsQuery(`control-form-${form}`, 'controlReport', 'signedOn'),
@@ -204,12 +221,18 @@ export const controlCertificateApprovalKind: ApprovalKind = {
     const {sent, missing, province} = merged
     const title = `รายงานการประเมินผลการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${report.fiscalYear}${merged.amends ? ' (ฉบับแก้ไข)' : ''}`
     const about = {unitId: report.unitId, unitName: province, title, amount: null}
-    if (merged.onPaper) return {...about, document: {opening: paperOnlyFormPlaceholder, blocks: [], closing: ''}}
+    if (merged.onPaper)
+      return {
+        ...about,
+        document: {opening: paperOnlyFormPlaceholder, blocks: [], closing: ''},
+        facts: {ปีงบประมาณ: report.fiscalYear},
+      }
     if (review?.state !== 'signed' || !review.signedOn) return null
     const leaves = [formOne(report, merged, review), formSix(report, merged, review)]
     const annexes = [signedByGovernor[4](report, merged), signedByGovernor[5](report, merged)]
     return {
       ...about,
+      facts: listControlReportFacts(report, merged, review),
       ...buildBodyFromStandardWording({
         kind: controlApprovalTypes.certificate,
         unitId: report.unitId,

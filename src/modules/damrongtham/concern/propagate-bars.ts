@@ -2,10 +2,10 @@
 // separated or proposed to committees. It also adds the missing bars to existing petitions.
 import {type RecordedEvent, type Tx, transact, yieldToEventLoop} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
-import {buildApprovalRequest, hashRequestContent, parseNamesAtSubmission, withdrawRequest} from '#services/approvals'
+import {withdrawRequest} from '#services/approvals'
 import type {JobRunner} from '#services/jobs'
 import {makeMatterAgendaItemsConfidential} from '../field/committee-withdrawal.ts'
-import {referralApprovalKind} from '../link/letter.proposal.ts'
+import {hasSecrecyChanged} from '../link/letter.proposal.ts'
 import {listMatterReferrals, referralEntity} from '../link/link.store.ts'
 import {referralSubject} from '../link/link.ts'
 import {findPendingReferralApproval, resolveMatterSigner} from '../link/signer.ts'
@@ -57,13 +57,10 @@ async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
     const approvalRequest = link.state === 'proposed' && (await findPendingReferralApproval(tx.db, link.id))
     if (!approvalRequest) continue
     const {office, concernsHeadOf} = await resolveMatterSigner(tx.db, matterId, tx.today)
-    const asProposed = {names: parseNamesAtSubmission(approvalRequest) ?? {}, requestId: approvalRequest.id}
-    const drawn = await buildApprovalRequest(tx.db, referralApprovalKind, link.id, asProposed)
     if (
       office === approvalRequest.office &&
       !concernsHeadOf(link.agencyId) &&
-      drawn &&
-      hashRequestContent(drawn) === approvalRequest.contentHash
+      !(await hasSecrecyChanged(tx.db, link, approvalRequest.id))
     )
       continue
     await withdrawRequest(tx, referralSubject, link.id)

@@ -4,6 +4,7 @@ import {hash} from 'node:crypto'
 import {type Caller, type Deps, type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
 import {
+  buildBodyAsSubmitted,
   findPendingSigner,
   formatOfficePosition,
   listDocumentSigners,
@@ -167,7 +168,10 @@ export async function drawLetter(deps: Deps, db: Reader, link: ReferralTable) {
     days: (await loadReferralDeadlines(deps, db)).days(request?.proposedOn ?? link.sentOn ?? deps.clock.today()),
     draft: link.sentOn === null ? calculateDraftCode(link, wordingId) : null,
   }
-  const {document, wording} = buildReferralLetterBody(link.unitId, model)
+  const {document, wording} = buildBodyAsSubmitted(
+    buildReferralLetterBody(link.unitId, model),
+    request && parseNamesAtSubmission(request),
+  )
   return {model: {...model, document: toDocumentView(document)}, wording, requestId: request?.id, named: []}
 }
 

@@ -1,14 +1,19 @@
-import type {Office} from '#core'
+import type {Office, Reader} from '#core'
 import {
   type ApprovalKind,
   type ApprovalRouteTemplate,
+  codedFact,
+  compareRequestFacts,
+  decisionById,
   listRecordDecisions,
+  parseDecisionContent,
   parseNamesAtSubmission,
 } from '#services/approvals'
 import {applyWording, fillRestrictedPassagesInModel, redactModelPassages} from '#services/documents'
 import {listMatterAccessExclusions, listMatterParties} from '../concern/concern.store.ts'
 import {listAccountsAllowedToOpenScans} from '../letters/authorship.ts'
 import {matterNumber} from '../matter/matter.ts'
+import type {ReferralTable} from './tables.ts'
 import {loadReferralDeadlines} from './clock.ts'
 import {hasRevealedInformant, loadInformantDetails} from './informant.ts'
 import {applyReferralLetterDecision, resubmitReferralLetter} from './letter.actions.ts'
@@ -19,7 +24,7 @@ import {
   referralLetterTemplate,
   requireReferralLetterEditor,
 } from './letter.paper.ts'
-import {buildReferralMemorandumBody} from './letter.wording.ts'
+import {buildReferralMemorandumBody, frozenLetterWordings} from './letter.wording.ts'
 import {loadReferralOriginalMatter, referralById, referralEntity} from './link.store.ts'
 import {referralDocumentType, referralPath, referralPlaceholderValues, referralSubject} from './link.ts'
 import {referralRemarksPolicy} from './remarks.ts'
@@ -29,6 +34,19 @@ const routeTo = (office: Office): ApprovalRouteTemplate => ({
   label: `role.${office}`,
   steps: [{office, kind: 'decision'}],
 })
+
+async function nameLetterToSign(db: Reader, {matterId}: ReferralTable) {
+  const isSecret = (await listMatterAccessExclusions(db, matterId)).length > 0
+  return codedFact(isSecret, isSecret ? 'หนังสือลับ' : 'หนังสือ')
+}
+
+/** Whether a letter has become confidential since its request was submitted, or has ceased to be so. */
+export async function hasSecrecyChanged(db: Reader, link: ReferralTable, requestId: string): Promise<boolean> {
+  const request = await decisionById(db, requestId)
+  if (!request) return true
+  const facts = {หนังสือที่ขอให้ลงนาม: await nameLetterToSign(db, link)}
+  return compareRequestFacts(request, parseDecisionContent(request), facts).length > 0
+}
 
 /**
  * The approval type for referral letters. A request stores only a hash of its letter (the draft code), not the content.
@@ -46,24 +64,17 @@ export const referralApprovalKind: ApprovalKind = {
     const link = await referralById(db, id)
     if (!link) return null
     const reference = matterNumber(await loadReferralOriginalMatter(db, link))
-    const isSecret = (await listMatterAccessExclusions(db, link.matterId)).length > 0
-    const letterWording = frozen ? frozen.letterWording : await letterWordingId(db, link)
-    // Choose how the memorandum's last sentence describes the letter to be signed. Approval requests submitted before
-    // letters had editable wording lack `letterWording`, and keep the old phrases.
-    const [secret, ordinary] = letterWording === undefined ? ['หนังสือ', 'หนังสือแทนผู้ว่าราชการจังหวัด'] : ['หนังสือลับ', 'หนังสือ']
-    const mark = calculateDraftCode(link, letterWording)
-    const draftCode = frozen ? frozen.draftCode : mark
+    const letterWording = frozen ? (frozen.letterWording ?? '') : await letterWordingId(db, link)
+    const draftCode = calculateDraftCode(link, letterWording)
+    const toSign = await nameLetterToSign(db, link)
     return {
-      ...buildReferralMemorandumBody(
-        link.unitId,
-        {reference, mark, toSign: isSecret ? secret : ordinary},
-        draftCode === undefined,
-      ),
+      ...buildReferralMemorandumBody(link.unitId, {reference, mark: draftCode, toSign: toSign.text}),
+      facts: {หนังสือที่ขอให้ลงนาม: toSign},
       unitId: link.unitId,
       unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด',
       title: `หนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ ${reference}`,
       amount: null,
-      ...(letterWording !== undefined && {names: {letterWording, ...(draftCode !== undefined && {draftCode})}}),
+      names: {letterWording, draftCode, ...frozenLetterWordings},
     }
   },
   requireAuthor: requireReferralLetterEditor,
@@ -96,9 +107,11 @@ export const referralApprovalKind: ApprovalKind = {
     return link ? listAccountsAllowedToOpenScans(deps, ability, await loadReferralOriginalMatter(deps.db, link)) : []
   },
   remarks: referralRemarksPolicy,
-  async drifted(deps, db, {subjectId, names, proposedOn}, on) {
+  async drifted(deps, db, {subjectId, names, document, proposedOn}, on) {
     const link = await referralById(db, subjectId)
-    const isChanged = link && names?.draftCode && names.draftCode !== calculateDraftCode(link, names.letterWording)
+    // A request that stores no draft code states it in its text.
+    const submitted = names?.draftCode ?? /\b[\dA-F]{12}\b/.exec(JSON.stringify(document))?.[0]
+    const isChanged = link && submitted && submitted !== calculateDraftCode(link, names?.letterWording)
     const {days} = await loadReferralDeadlines(deps, db)
     const values = {was: days(proposedOn), now: days(on)}
     return [

@@ -1,4 +1,5 @@
 // The default wording of the Service Link letter, its reminder and its memorandum.
+import {freezeShippedWording} from '#services/approvals'
 import {buildBodyFromStandardWording} from '#services/documents'
 
 /** The wording keys for a letter that gives an order and for a letter that requests cooperation. */
@@ -15,6 +16,12 @@ const orderingLetter = `${letterText}
 
 const askingLetter = `${letterText}
   จึงเรียนมาเพื่อโปรดพิจารณา และขอความอนุเคราะห์แจ้งผลให้{ผู้รับรายงานผล}ทราบภายใน {จำนวนวัน} วัน นับแต่วันที่ได้รับหนังสือนี้ จะขอบคุณยิ่ง`
+
+/** The shipped wordings of the letter, as its approval request stores them. */
+export const frozenLetterWordings = {
+  ...freezeShippedWording({kind: referralWordingKinds.ordered, shipped: orderingLetter}),
+  ...freezeShippedWording({kind: referralWordingKinds.asked, shipped: askingLetter}),
+}
 
 const answerRecipient = ({asked, answerTo}: Frame) => (asked ? answerTo : 'ผู้ว่าราชการจังหวัด')
 
@@ -72,23 +79,14 @@ const requestText = `
   ด้วยศูนย์ดำรงธรรมจังหวัดได้รับเรื่องที่ {เลขที่เรื่อง} และได้จัดทำร่างหนังสือส่งต่อให้หน่วยงานที่เกี่ยวข้องพิจารณาดำเนินการแล้ว
   จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`
 
-/**
- * The legacy wording of the memorandum that requests a signature. It is used for requests submitted before the draft
- * code (a hash of the letter's version) moved from the body to the footer.
- */
-const earlierRequestText = `
-  ศูนย์ดำรงธรรมจังหวัดได้จัดทำหนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ {เลขที่เรื่อง} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง {รหัสร่าง})
-  จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`
-
 export const buildReferralMemorandumBody = (
   unitId: string,
   {reference, mark, toSign}: Record<'reference' | 'mark' | 'toSign', string>,
-  isEarlier: boolean,
 ) =>
   buildBodyFromStandardWording({
     kind: 'service-link-request',
     unitId,
-    shipped: isEarlier ? earlierRequestText : requestText,
+    shipped: requestText,
     required: {เลขที่เรื่อง: reference, หนังสือที่ขอให้ลงนาม: toSign},
     optional: {รหัสร่าง: mark},
   })

@@ -11,20 +11,20 @@ import {buildBodyFromStandardWording} from '#services/documents'
 import {fiscalYearEnd} from '#thai'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {decorationReferenceDate} from '../decoration/list.ts'
-import {loadDevelopmentPlanSections} from '../year/year.live.ts'
+import {loadDevelopmentPlanContent} from '../year/year.live.ts'
 import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
 import {type DevelopmentDocumentKey, developmentDocumentTitle, developmentPlanDocumentType} from './document.ts'
 
 type FreezeName = ReturnType<typeof createSubmittedNameLookup>['say']
 
 async function buildPlan(db: Reader, {unitId, matter, year}: DevelopmentDocumentKey, province: string) {
-  const sections = await loadDevelopmentPlanSections(
+  const content = await loadDevelopmentPlanContent(
     db,
     {unitId, fiscalYear: year},
     fiscalYearEnd(year),
     translator('th'),
   )
-  return buildBodyFromStandardWording({
+  const body = buildBodyFromStandardWording({
     kind: matter,
     unitId,
     shipped: `
@@ -35,17 +35,18 @@ async function buildPlan(db: Reader, {unitId, matter, year}: DevelopmentDocument
       {งบประมาณ}
       {เกณฑ์วัดผล}`,
     required: {
-      เป้าหมาย: toDocumentBlocks(sections?.aims),
-      หลักสูตร: toDocumentBlocks(sections?.courses),
-      งบประมาณ: toDocumentBlocks(sections?.budget),
+      เป้าหมาย: toDocumentBlocks(content?.sections.aims),
+      หลักสูตร: toDocumentBlocks(content?.sections.courses),
+      งบประมาณ: toDocumentBlocks(content?.sections.budget),
     },
     optional: {
       จังหวัด: province,
       ปีงบประมาณ: String(year),
-      ความจำเป็น: toDocumentBlocks(sections?.needs),
-      เกณฑ์วัดผล: toDocumentBlocks(sections?.measures),
+      ความจำเป็น: toDocumentBlocks(content?.sections.needs),
+      เกณฑ์วัดผล: toDocumentBlocks(content?.sections.measures),
     },
   })
+  return {...body, facts: content?.facts ?? {เป้าหมาย: null}}
 }
 
 async function buildList(
@@ -64,20 +65,24 @@ async function buildList(
     },
   )
   const units = await loadUnitDirectoryOnDate(db, day)
-  const rows = proposals.map(({officialId, family, decoration, ground}, at) => {
+  const nominees = proposals.map(({officialId, family, decoration, ground}) => {
     const {name = '', post, agencyId = ''} = posts.get(officialId) ?? {}
     const officeId = units.get(agencyId)?.officeId ?? agencyId
     const office = freezeName(officeId, units.get(officeId)?.name ?? '')
-    // Store each row's number with the approval request. Otherwise withdrawing one nomination would renumber the later
-    // rows, and they would all appear to differ from the signed list.
-    const number = freezeName(`row-${officialId}-${family}`, String(at + 1))
-    return [number, freezeName(officialId, name), `${post ?? ''} ${office}`.trim(), decoration, ground ?? '-']
+    return {
+      id: `${officialId}-${family}`,
+      ชื่อ: freezeName(officialId, name),
+      ตำแหน่งและสังกัด: `${post ?? ''} ${office}`.trim(),
+      ชั้นที่ขอ: decoration,
+      หมายเหตุ: ground ?? '-',
+    }
   })
+  const rows = nominees.map(({id: _, ...cells}, at) => [String(at + 1), ...Object.values(cells)])
   const table = {
     head: ['ลำดับ', 'ชื่อ-นามสกุล', 'ตำแหน่งและสังกัด', 'ชั้นที่ขอ', 'หมายเหตุ'],
     rows,
   }
-  return buildBodyFromStandardWording({
+  const body = buildBodyFromStandardWording({
     kind: matter,
     unitId,
     shipped: `
@@ -86,6 +91,8 @@ async function buildList(
     required: {บัญชีรายชื่อ: toDocumentBlocks([{table}])},
     optional: {จังหวัด: province, ปี: String(year), จำนวนราย: String(posts.size), จำนวนรายการ: String(rows.length)},
   })
+  // The counts follow from the rows.
+  return {...body, facts: {จำนวนราย: undefined, จำนวนรายการ: undefined, บัญชีรายชื่อ: nominees}}
 }
 
 export const buildDevelopmentDocument: ApprovalKind['draw'] = async (db, id, frozenNames) => {

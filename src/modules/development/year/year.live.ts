@@ -2,7 +2,7 @@
 // contain counts and no personal data.
 
 import type {Reader, Translate} from '#core'
-import {listRequestDifferences} from '#services/approvals'
+import {codedFact, listRequestDifferences, type RequestFacts} from '#services/approvals'
 import type {GeneratedReportBlock, YearlyReportGenerator} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {type Day, formatBaht} from '#thai'
@@ -39,8 +39,8 @@ export const developmentPlanLivePage: YearlyReportGenerator = async ({
   on,
   t,
 }) => {
-  const sections = await loadDevelopmentPlanSections(db, {unitId, fiscalYear}, on, t)
-  if (!sections) return null
+  const content = await loadDevelopmentPlanContent(db, {unitId, fiscalYear}, on, t)
+  if (!content) return null
   const [signed] = (
     await readDevelopmentApprovals(
       db,
@@ -49,11 +49,11 @@ export const developmentPlanLivePage: YearlyReportGenerator = async ({
   ).approved
   const hasChanged = signed && (await listRequestDifferences(deps, db, signed)).length > 0
   const notice = hasChanged ? [{text: t('development.paper.unapproved', {day: signed.closedOn ?? ''})}] : []
-  return [...notice, ...Object.values<GeneratedReportBlock[]>(sections).flat()]
+  return [...notice, ...Object.values<GeneratedReportBlock[]>(content.sections).flat()]
 }
 
-/** Returns the sections of a year's plan in their printed order, or null if the year has no aims yet. */
-export async function loadDevelopmentPlanSections(db: Reader, year: DevelopmentYearKey, on: Day, t: Translate) {
+/** Returns the sections of a year's plan in their printed order and their facts, or null if the year has no aims yet. */
+export async function loadDevelopmentPlanContent(db: Reader, year: DevelopmentYearKey, on: Day, t: Translate) {
   const figures = await loadDevelopmentFigures(db, year, on)
   const {plan, measures} = figures
   if (!plan) return null
@@ -73,33 +73,56 @@ export async function loadDevelopmentPlanSections(db: Reader, year: DevelopmentY
       rows: gaps.map((gap) => [gap.need, people(gap.people)]),
     },
   }
-  const rows = figures.courses
-    .filter(({state}) => state !== 'cancelled')
-    .map((it) => [
-      it.title,
-      it.audience ?? '-',
-      formatTrainingPeriod(it, 'th'),
-      String(it.places),
-      formatBaht(it.budget),
-    ])
+  const courses = figures.courses.filter(({state}) => state !== 'cancelled')
+  const rows = courses.map((it) => [
+    it.title,
+    it.audience ?? '-',
+    formatTrainingPeriod(it, 'th'),
+    String(it.places),
+    formatBaht(it.budget),
+  ])
   const head = translateCourseHeadings(t, 'title', 'audience', 'period', 'places', 'budgetInBaht')
   const budget = [
     t('development.paper.budget', {budget: plan.budget}),
     describeDevelopmentBudgetShare(figures, t),
     t('development.paper.allotted', {allotted: figures.allotted}),
   ]
-  return {
+  const showsNeeds = gaps.length > 0 && needs.appraised >= smallest
+  const sections = {
     aims: [{heading: t('development.field.aims'), text: plan.aims}],
     needs: [
       ...(needs.gone
         ? [{heading: t('development.needs.title'), text: t('development.needs.gone', {year: needs.from})}]
         : []),
-      ...(gaps.length > 0 && needs.appraised >= smallest ? [needed] : []),
+      ...(showsNeeds ? [needed] : []),
     ],
     courses: rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : [],
     budget: [{heading: t('development.field.budget'), text: budget.filter(Boolean).join(' ')}],
     measures: [{heading: t('development.paper.measures'), text: t('development.measure.own', measures)}],
   }
+  const facts: RequestFacts = {
+    เป้าหมาย: plan.aims,
+    // A small count is a fact only as 'few', because differences must not reveal it either.
+    ความจำเป็น: (showsNeeds ? gaps : []).map((gap) => ({
+      id: gap.need,
+      สมรรถนะ: gap.need,
+      จำนวนคน: codedFact(Math.max(gap.people, smallest - 1), people(gap.people)),
+      จำนวนผู้รับการประเมิน: needs.appraised,
+    })),
+    หลักสูตร: courses.map((it) => ({
+      id: it.id,
+      หลักสูตร: it.title,
+      กลุ่มเป้าหมาย: it.audience,
+      ช่วงเวลา: formatTrainingPeriod(it, 'th'),
+      จำนวนที่รับ: it.places,
+      งบประมาณ: formatBaht(it.budget),
+    })),
+    งบประมาณ: formatBaht(plan.budget),
+    งบประมาณที่จัดสรรแล้ว: formatBaht(figures.allotted),
+    ร้อยละของงบบุคลากร: plan.staffBudget ? formatTruncatedPercent(plan.budget, plan.staffBudget) : null,
+    เกณฑ์วัดผล: codedFact(measures, t('development.measure.own', measures)),
+  }
+  return {sections, facts}
 }
 
 export const developmentReportLivePage: YearlyReportGenerator = async ({db, provinceId: unitId, fiscalYear, on, t}) => {

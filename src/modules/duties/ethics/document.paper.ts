@@ -9,6 +9,7 @@ import {
   loadYearlySignature,
   parseDecisionContent,
   parseNamesAtSubmission,
+  type RequestFacts,
   toDocumentBlocks,
   toDocumentView,
 } from '#services/approvals'
@@ -19,8 +20,8 @@ import {buildDutySheet} from '../evidence/live.ts'
 import {readEthicsDocumentState} from './document-state.ts'
 import {findEthicsYear, readPlannedActivities} from './ethics.store.ts'
 import {type EthicsDocumentKind, ethicsDocumentDefinitions, ethicsYearPath} from './ethics.ts'
-import {buildEthicsPlanTable, serialiseEthicsPlan} from './plan.ts'
-import {buildEthicsReport} from './report.ts'
+import {buildEthicsPlanTable, listEthicsPlanFacts, serialiseEthicsPlan} from './plan.ts'
+import {loadEthicsReportContent} from './report.ts'
 
 const thai = translator('th')
 
@@ -33,17 +34,22 @@ const shippedWording = {
     {ผลการดำเนินงาน}`,
 }
 
-async function buildContentBlocks(
+async function buildContent(
   db: Reader,
   {id, unitId, fiscalYear}: DutyTable,
   kind: EthicsDocumentKind,
-): Promise<Record<string, DocumentBlock[]>> {
-  if (kind === 'plan')
-    return {กิจกรรมตามแผน: toDocumentBlocks([{table: buildEthicsPlanTable(await readPlannedActivities(db, id), thai)}])}
+): Promise<{required: Record<string, DocumentBlock[]>; facts: RequestFacts}> {
+  if (kind === 'plan') {
+    const plan = await readPlannedActivities(db, id)
+    return {
+      required: {กิจกรรมตามแผน: toDocumentBlocks([{table: buildEthicsPlanTable(plan, thai)}])},
+      facts: {กิจกรรมตามแผน: listEthicsPlanFacts(plan, thai)},
+    }
+  }
   // Pass a far-future date as 'today', so that the report covers the whole fiscal year. This also selects the newest
   // value of the setting that says when the office began keeping ethics records in Mukda.
-  const blocks = await buildEthicsReport({db, provinceId: unitId, fiscalYear, on: '9999-12-31', t: thai})
-  return {ผลการดำเนินงาน: toDocumentBlocks(blocks ?? [])}
+  const report = await loadEthicsReportContent({db, provinceId: unitId, fiscalYear, on: '9999-12-31', t: thai})
+  return {required: {ผลการดำเนินงาน: toDocumentBlocks(report?.blocks)}, facts: report?.facts ?? {}}
 }
 
 export const buildEthicsRequestDrawer =
@@ -54,11 +60,12 @@ export const buildEthicsRequestDrawer =
     if (!year) return null
     const duty = await dutyById(db, id)
     const {unitId, fiscalYear} = duty
+    const {required, facts} = await buildContent(db, duty, kind)
     const body = buildBodyFromStandardWording({
       kind: matter,
       unitId,
       shipped: shippedWording[kind],
-      required: await buildContentBlocks(db, duty, kind),
+      required,
       optional: {ปีงบประมาณ: String(fiscalYear), หน่วยงานรับผิดชอบ: year.responsible},
     })
     const amendment = frozen
@@ -70,6 +77,7 @@ export const buildEthicsRequestDrawer =
       title: appendAmendmentNumberToTitle(`${title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`, amendment),
       names: {amendment, ...(kind === 'plan' && {plan: serialiseEthicsPlan(await readPlannedActivities(db, id))})},
       amount: null,
+      facts,
       ...body,
     }
   }

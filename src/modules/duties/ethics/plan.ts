@@ -2,7 +2,7 @@
 
 import type {Reader, Translate} from '#core'
 import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
-import {parseNamesAtSubmission} from '#services/approvals'
+import {codedFact, type FactRow, parseNamesAtSubmission} from '#services/approvals'
 import {formatDay} from '#thai'
 import {readEthicsDocumentState} from './document-state.ts'
 import {listEthicsActivities, readPlannedActivities} from './ethics.store.ts'
@@ -59,9 +59,17 @@ export function buildEthicsPlanTable(plan: PlanRow[], t: Translate) {
   }
 }
 
+export const listEthicsPlanFacts = (plan: PlanRow[], t: Translate): FactRow[] =>
+  plan.map(({id, title, plannedOn, kind, target}) => ({
+    id,
+    กิจกรรม: title,
+    วันที่ตามแผน: formatDay(plannedOn, 'th', 'short'),
+    ประเภท: codedFact(kind, t(`duty.activityKind.${kind}`)),
+    เป้าหมาย: target,
+  }))
+
 /** Builds the report section that compares the activities held with the plan. It is empty for a year without a plan. */
-export async function buildPlanProgressSection(db: Reader, dutyId: string, t: Translate) {
-  const plan = await readEthicsPlanProgress(db, dutyId, await readSignedEthicsPlan(db, dutyId))
+export function buildPlanProgressSection(plan: Progress[], t: Translate) {
   if (plan.length === 0) return []
   const table = {
     head: [t('duty.field.plannedOn'), t('duty.field.activity'), t('ethics.outcome.title')],

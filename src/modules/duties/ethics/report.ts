@@ -1,4 +1,5 @@
 // Two live pages on the office's ethics work: the code of conduct, and a summary that also serves as the yearly report.
+import {codedFact, type RequestFacts} from '#services/approvals'
 import {countDeletedInYear} from '#services/disposal'
 import type {GeneratedReportBlock, YearlyReportGenerator} from '#services/live-pages'
 import {findUnrecordedPeriod} from '#services/settings'
@@ -12,7 +13,7 @@ import {
   listPublishedAdvice,
 } from './ethics.store.ts'
 import {conductBreachSanctions, ethicsQuestionSubject, ethicsStandardsInForce} from './ethics.ts'
-import {buildEthicsPlanTable, buildPlanProgressSection, readSignedEthicsPlan} from './plan.ts'
+import {buildEthicsPlanTable, buildPlanProgressSection, readEthicsPlanProgress, readSignedEthicsPlan} from './plan.ts'
 
 type EthicsReportRequest = Omit<Parameters<YearlyReportGenerator>[0], 'deps'>
 
@@ -38,7 +39,7 @@ async function loadSharedContent({db, provinceId, fiscalYear, on, t}: EthicsRepo
     {heading: t('duty.field.responsible'), text: [year.responsible, year.namedBy].filter(Boolean).join(' ตาม')},
     {heading: t('ethics.activities'), ...(rows.length > 0 ? {table: {head, rows}} : {text: withoutActivities})},
   ]
-  return {year, unrecorded, blocks}
+  return {year, activities, unrecorded, blocks}
 }
 
 export const buildEthicsCodeLivePage: YearlyReportGenerator = async (context) => {
@@ -59,7 +60,11 @@ export const buildEthicsCodeLivePage: YearlyReportGenerator = async (context) =>
   ]
 }
 
-export async function buildEthicsReport(context: EthicsReportRequest): Promise<GeneratedReportBlock[] | null> {
+export const buildEthicsReport = async (context: EthicsReportRequest): Promise<GeneratedReportBlock[] | null> =>
+  (await loadEthicsReportContent(context))?.blocks ?? null
+
+/** Builds the yearly report, with the facts that it states. */
+export async function loadEthicsReportContent(context: EthicsReportRequest) {
   const {db, provinceId, fiscalYear, t} = context
   const found = await loadSharedContent(context)
   if (!found) return null
@@ -71,16 +76,49 @@ export async function buildEthicsReport(context: EthicsReportRequest): Promise<G
   const none = t(unrecorded?.isWhole ? 'setting.records.missing' : 'ethics.none')
   const advice =
     unrecorded?.isWhole && questionCount === 0 ? none : t('ethics.adviceCount', {asked: questionCount, answered})
+  const countCases = (measure: string) => cases.found.filter((each) => each.measure === measure).length
   const rows = conductBreachSanctions.map((measure) => [
     t(`misconduct.measure.${measure}`),
-    String(cases.found.filter((each) => each.measure === measure).length || none),
+    String(countCases(measure) || none),
   ])
-  return [
+  const {year, activities} = found
+  const plan = await readEthicsPlanProgress(db, year.dutyId, await readSignedEthicsPlan(db, year.dutyId))
+  const blocks: GeneratedReportBlock[] = [
     ...(unrecorded ? [{text: unrecorded.text}] : []),
     ...found.blocks(none),
-    ...(await buildPlanProgressSection(db, found.year.dutyId, t)),
+    ...buildPlanProgressSection(plan, t),
     {heading: t('advice.many'), text: advice},
     {heading: t('misconduct.many'), table: {head: [t('misconduct.field.measure'), t('ethics.cases')], rows}},
     {heading: t('duty.field.remarks'), text: found.year.remarks ?? t('setting.records.missing')},
   ]
+  const facts: RequestFacts = {
+    ช่วงที่ไม่มีบันทึก: codedFact(unrecorded?.isWhole, unrecorded?.text ?? ''),
+    ผู้รับผิดชอบ: year.responsible,
+    คำสั่งมอบหมาย: year.namedBy,
+    กิจกรรม: activities.map(({id, title, heldOn, words, kind, staff, citizens}) => ({
+      id,
+      กิจกรรม: title,
+      วันที่จัด: formatDay(heldOn, 'th', 'short'),
+      รายละเอียด: words,
+      ประเภท: codedFact(kind, t(`duty.activityKind.${kind}`)),
+      เจ้าหน้าที่ที่เข้าร่วม: staff.toLocaleString('en'),
+      ประชาชนที่เข้าร่วม: citizens.toLocaleString('en'),
+    })),
+    ผลตามแผน: plan.map(({id, title, plannedOn, heldOn, notHeldReason}) => ({
+      id,
+      กิจกรรม: title,
+      วันที่ตามแผน: formatDay(plannedOn, 'th', 'short'),
+      วันที่จัด: heldOn && formatDay(heldOn, 'th', 'long'),
+      เหตุที่ไม่ได้จัด: heldOn ? null : notHeldReason,
+    })),
+    คำถามที่ได้รับ: questionCount,
+    คำถามที่ตอบแล้ว: answered,
+    การฝ่าฝืนจริยธรรม: conductBreachSanctions.map((measure) => ({
+      id: measure,
+      มาตรการ: codedFact(measure, t(`misconduct.measure.${measure}`)),
+      จำนวน: countCases(measure),
+    })),
+    ข้อสังเกต: year.remarks,
+  }
+  return {blocks, facts}
 }

@@ -7,6 +7,7 @@ import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalKind,
   appendAmendmentNumberToTitle,
+  codedFact,
   createSubmittedNameLookup,
   documentCell,
   findExpectedSigner,
@@ -80,6 +81,27 @@ export function buildPmqaScoreTable(now: PmqaYear, last: PmqaYear | undefined, t
   }
 }
 
+/** Lists the scores that `buildPmqaScoreTable` prints, as facts of the approval request. */
+function listScoreFacts(now: PmqaYear, last: PmqaYear | undefined) {
+  const before = last && hasReachedPmqaStage(last.stage, 'approved') ? last.final : null
+  const listScores = (read: (totals: PmqaTotals) => number | undefined) => {
+    const format = (totals: PmqaTotals | null) => {
+      const score = totals ? read(totals) : undefined
+      return score === undefined ? null : formatPmqaScore(score)
+    }
+    return {ประเมินตนเอง: format(now.own), ผู้ตรวจประเมิน: format(now.assessed), ปีก่อน: format(before)}
+  }
+  if (!now.own) return []
+  return [
+    ...now.marks.categories.map((name, at) => ({
+      id: String(at + 1),
+      หมวด: name,
+      ...listScores(({categories}) => categories.get(at + 1)),
+    })),
+    {id: 'overall', หมวด: codedFact('overall', thai('duty.field.overall')), ...listScores(({overall}) => overall)},
+  ]
+}
+
 /**
  * Generates the public disclosure page of PMQA scores from the current records. Returns null until the governor has
  * approved the assessment.
@@ -141,8 +163,8 @@ export const buildPmqaItemDocument = (standing: PmqaYear, criterion: PmqaCriteri
 })
 
 /**
- * Whether the assessment's review was recorded in an older Mukda release. Its documents must then keep the wording that
- * they had in that release.
+ * Whether the assessment's review was recorded in an older Mukda release. Its report is then archived in the wording in
+ * which it was printed for signature.
  */
 const isLegacyReview = ({assessment, marks}: PmqaYear) => Boolean(assessment?.marks) && !marks.basis
 
@@ -275,7 +297,7 @@ export const pmqaApproval: ApprovalKind = {
     if (!now) return null
     // Evidence can still change after approval, so the evidence titles in the document are frozen with the request.
     for (const criterion of now.asked) say(criterion.item.id, evidenceLine(criterion))
-    const {head, rows} = buildPmqaScoreTable(now, last, thai, !isLegacyReview(now))
+    const {head, rows} = buildPmqaScoreTable(now, last, thai)
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? documentCell(each) : numericCell(each)))
     const lacks =
       now.incomplete.length > 0 ? [textBlock(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
@@ -284,30 +306,29 @@ export const pmqaApproval: ApprovalKind = {
       reportTitle(now),
       say('amendment', frozen ? '0' : await countApprovals(db, id)),
     )
-    const request = {unitId, unitName, title, amount: null, names: usedNames}
+    const facts = {ข้อที่ยังไม่ครบถ้วน: now.incomplete.join(', '), คะแนน: listScoreFacts(now, last)}
+    const request = {unitId, unitName, title, amount: null, facts, names: usedNames}
     if (!now.own) {
-      const facts = {required: {ข้อที่ยังไม่ครบถ้วน: lacks}, optional: {ปีงบประมาณ: String(fiscalYear)}}
+      const values = {required: {ข้อที่ยังไม่ครบถ้วน: lacks}, optional: {ปีงบประมาณ: String(fiscalYear)}}
       return {
         ...request,
-        ...buildBodyFromStandardWording({kind: 'pmqa-without-score', unitId, shipped: requestWithoutScore, ...facts}),
+        ...buildBodyFromStandardWording({kind: 'pmqa-without-score', unitId, shipped: requestWithoutScore, ...values}),
       }
     }
     const {overall} = now.own
     const band = bandName(now, overall, thai)
-    // Older approval requests printed the PMQA level's name in English. They keep the English name, so that their text
-    // still matches what was submitted. New requests use Thai.
-    const isInThai = say('bandLanguage', frozen ? 'en' : 'th') === 'th'
     const body = buildBodyFromStandardWording({
       kind: pmqaDocumentType,
       unitId,
-      shipped: isInThai ? shippedRequest : shippedRequest.replace('{ระดับ}', ' {ระดับ}'),
+      shipped: shippedRequest,
       required: {ตารางคะแนน: [{kind: 'table', head: cells(head), rows: rows.map(cells)}], ข้อที่ยังไม่ครบถ้วน: lacks},
       optional: {
         ปีงบประมาณ: String(fiscalYear),
         คะแนนรวม: formatPmqaScore(overall),
-        ระดับ: (isInThai && thaiBandNames.get(band)) || band,
+        ระดับ: thaiBandNames.get(band) ?? band,
       },
     })
-    return {...request, ...body}
+    const level = codedFact(findPmqaBand(now.marks.levels, overall)?.name, band)
+    return {...request, ...body, facts: {...facts, ระดับ: level}}
   },
 }

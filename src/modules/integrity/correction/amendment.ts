@@ -87,7 +87,7 @@ export function defineAmendmentSteps(kindOf: StepKindFinder): StepKind[] {
 
   /**
    * Returns the parts of a wording that name the officials affected by these steps' orders, and the power to change
-   * such an order. The parts are empty if no order is about one official, or if the document was submitted without them.
+   * such an order. The parts are empty if no order is about one official.
    */
   function describeOrderedOfficials(at: DocketStepContext, by: 'amended' | 'revoked', steps: DocketStep[]) {
     const orders = steps
@@ -97,11 +97,9 @@ export function defineAmendmentSteps(kindOf: StepKindFinder): StepKind[] {
         return step.kind === 'penalty-ordered' || (kind?.signed && isDocketOrderStep(kind, step))
       })
     const officials = at.accused.filter(({id}) => orders.some(({accusedId}) => accusedId === id))
-    const name = `${by}.personal`
-    if (officials.length === 0 || at.proposedText?.includes(`docket.${name}`) === false)
-      return {name: by, affecting: '', power: '', facts: null}
+    if (officials.length === 0) return {name: by, affecting: '', power: '', facts: null}
     return {
-      name,
+      name: `${by}.personal`,
       affecting: ' ซึ่งมีผลต่อ {ผู้รับคำสั่ง}',
       power: `อาศัยอำนาจตามความใน ${markPlaceForOffice('มาตราและกฎหมายที่ให้อำนาจ')} `,
       facts: {ผู้รับคำสั่ง: joinThaiNames(officials.map(formatNamePositionAndAgency))},

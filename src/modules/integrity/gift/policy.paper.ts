@@ -82,7 +82,15 @@ export const giftPolicyApproval: ApprovalKind = {
         จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติและลงนามในประกาศ`,
       required: {ชื่อประกาศ: title, ข้อความของประกาศ: linesToBlocks(policy.words)},
     })
-    return {unitId: policy.unitId, unitName: 'กลุ่มงานบริหารทรัพยากรบุคคล', title: `ประกาศ${title}`, amount: null, ...body}
+    const facts = {ชื่อประกาศ: undefined, ปีงบประมาณ: policy.fiscalYear, ข้อความของประกาศ: policy.words}
+    return {
+      unitId: policy.unitId,
+      unitName: 'กลุ่มงานบริหารทรัพยากรบุคคล',
+      title: `ประกาศ${title}`,
+      amount: null,
+      ...body,
+      facts,
+    }
   },
   requireAuthor,
   printed: giftPolicyTemplate,

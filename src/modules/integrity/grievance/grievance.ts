@@ -6,7 +6,7 @@ import {deriveProceedingsState, findLastStep} from '../docket/state.ts'
 import {buildParagraphBlocks} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {buildStepLabelledValuesBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketSnapshot, type DocketStepContext, defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 export const newGrievancePath = '/integrity/grievances/new'
@@ -82,13 +82,8 @@ export const grievanceSentStep = defineStepKind({
   }),
 })
 
-const remedyOpening = 'หากผู้ร้องทุกข์ไม่เห็นด้วยกับคำวินิจฉัยนี้'
-
-/** States the further remedy, unless the decision was already submitted without it. Its court and period are unconfirmed. */
-const formatFurtherRemedy = ({proposedText}: DocketStepContext): string =>
-  proposedText?.includes(remedyOpening) === false
-    ? ''
-    : `${remedyOpening} มีสิทธิโต้แย้งต่อ ${markPlaceForOffice('ศาลหรือผู้มีอำนาจพิจารณา')} ภายใน ${markPlaceForOffice('กำหนดเวลา')} ตาม ${markPlaceForOffice('กฎหมายและมาตรา')}`
+/** States the further remedy. Its court and period are unconfirmed. */
+const furtherRemedy = `หากผู้ร้องทุกข์ไม่เห็นด้วยกับคำวินิจฉัยนี้ มีสิทธิโต้แย้งต่อ ${markPlaceForOffice('ศาลหรือผู้มีอำนาจพิจารณา')} ภายใน ${markPlaceForOffice('กำหนดเวลา')} ตาม ${markPlaceForOffice('กฎหมายและมาตรา')}`
 
 export const grievanceDecidedStep = defineStepKind({
   ...commonStepOptions,
@@ -122,7 +117,7 @@ export const grievanceDecidedStep = defineStepKind({
           {คำร้องทุกข์}
           {เหตุผล}
           จึงวินิจฉัยว่า {คำวินิจฉัย} {การเยียวยา}
-          ${formatFurtherRemedy(at)}`,
+          ${furtherRemedy}`,
       required: {
         คำร้องทุกข์: [buildGrievanceFacts(at)],
         เหตุผล: buildParagraphBlocks(text),

@@ -244,11 +244,6 @@ export const objectionDecidedStep = defineStepKind({
               เหตุที่อ้าง: thai(`inquiry.ground.${step.details.ground}`),
               วันที่ได้รับคำคัดค้าน: formatDocketDocumentDate(step.onDay),
               วันที่ผู้ถูกคัดค้านชี้แจง: answer ? formatDocketDocumentDate(answer.onDay) : 'ไม่มีคำชี้แจง',
-              // New orders do not print the decision deadline. Keep that row only if the submitted text (from an
-              // earlier release) contains it, so that the document still matches what was submitted.
-              ต้องสั่งภายในวันที่: at.proposedText?.includes('"label":"ต้องสั่งภายในวันที่"')
-                ? formatDocketDocumentDate(step.details.decideBy)
-                : null,
             }),
           ],
           ข้อพิจารณา: buildHeadingAndTextBlocks('ข้อพิจารณา', wording),

@@ -52,11 +52,10 @@ export function formatPayRestoration(at: DocketStepContext, isReplaced: boolean)
 
 /**
  * Builds the clause that imposes the penalty. For a dismissal, the name goes inside the verb phrase (ปลด …
- * ออกจากราชการ), unless the order was already submitted with the name after the verb.
+ * ออกจากราชการ).
  */
-function formatPenaltyClause({who, proposedText}: DocketStepContext, penalty: Penalty, particulars: string): string {
-  const nameAfterVerb = `ลงโทษ${say.formatPenaltyName(penalty)} ${who?.name} ${particulars}`
-  if (!isSeriousPenalty(penalty) || proposedText?.includes(nameAfterVerb)) return nameAfterVerb
+function formatPenaltyClause({who}: DocketStepContext, penalty: Penalty, particulars: string): string {
+  if (!isSeriousPenalty(penalty)) return `ลงโทษ${say.formatPenaltyName(penalty)} ${who?.name} ${particulars}`
   return `ลงโทษ${penalty.replace(/ออก$/, '')} ${who?.name} ออกจากราชการ ${particulars}`
 }
 

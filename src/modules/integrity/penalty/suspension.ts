@@ -63,7 +63,6 @@ export const accusedSuspendedStep = defineStepKind({
   async paper(at, {details: {removed, effect}, words: text}, {cause, ground, otherGround}) {
     const why = ground === 'other' ? otherGround : thai(`penalty.ground.${ground}`)
     const {grievance} = await loadPenaltyParameters(at, at.today)
-    const wasNameless = at.proposedText?.includes(`จึง${formatSuspensionTitle(removed)}เพื่อรอฟังผล`)
     return {
       form: 'order',
       title: formatSuspensionTitle(removed),
@@ -79,7 +78,7 @@ export const accusedSuspendedStep = defineStepKind({
           กรณี: thai(`penalty.cause.${cause}`),
           ข้อเท็จจริง: say.buildParagraphBlocks(text),
           เหตุที่สั่ง: why ?? '',
-          ข้อสั่งการ: wasNameless ? formatSuspensionTitle(removed) : `ให้ ${at.who?.name} ${getSuspensionVerb(removed)}`,
+          ข้อสั่งการ: `ให้ ${at.who?.name} ${getSuspensionVerb(removed)}`,
           วันที่มีผล: effect ? filing.formatEffectiveFromClause(effect) : '',
           สิทธิร้องทุกข์: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${civilServiceAct}`,
         },
@@ -119,20 +118,6 @@ export const suspensionReviewedStep = defineStepKind({
   details: (_at, {need}) => ({stillNeeded: need === 'still'}),
 })
 
-const suspensionClause = (at: DocketStepContext) =>
-  at.proposedText?.includes(
-    `"opening":"ตามที่ได้สั่ง${formatSuspensionTitle(findSuspensionInForce(at)?.details.removed)}แก่ `,
-  )
-    ? '{ข้อสั่งการเดิม}แก่ {ผู้ถูกสั่ง}'
-    : ' {ผู้ถูกสั่ง} {ข้อสั่งการเดิม}'
-
-/**
- * Returns the Thai phrase that introduces the reason in a reinstatement order. Earlier Mukda releases used a shorter
- * phrase, which is kept for orders already submitted with it.
- */
-const reasonLeadIn = ({proposedText}: DocketStepContext) =>
-  proposedText?.includes(' นั้น บัดนี้"') ? 'บัดนี้' : 'บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้'
-
 export const accusedReinstatedStep = defineStepKind({
   ...commonStepOptions,
   kind: 'brought-back',
@@ -157,7 +142,7 @@ export const accusedReinstatedStep = defineStepKind({
     title: effect ? filing.describeSuspensionEnd(effect).subject : '',
     ...buildStepDocumentBody(at, 'brought-back', {
       shipped: `
-          ตามที่ได้สั่งให้${suspensionClause(at)} นั้น ${reasonLeadIn(at)}
+          ตามที่ได้สั่งให้ {ผู้ถูกสั่ง} {ข้อสั่งการเดิม} นั้น บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้
           {เหตุผล}
           ${say.formatAuthorityClause('มาตรา 101', [])} จึง{ข้อสั่งการ}`,
       required: {

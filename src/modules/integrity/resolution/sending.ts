@@ -59,15 +59,10 @@ async function loadSubcommitteeName(at: DocketStepContext, to: Subcommittee): Pr
 
 /**
  * Returns the accusation as the referral letter states it. If the officer entered only the complaint's category, the
- * letter points to the enclosed case file for details. A letter that was already submitted without that pointer keeps
- * its text.
+ * letter points to the enclosed case file for details.
  */
-function accusationText({docket, proposedText}: DocketStepContext, stated: string): string {
-  const referring = `ที่ปรากฏตามสำนวนที่ส่งมาด้วย (ลักษณะเรื่อง: ${stated})`
-  return stated === formatComplaintCategoryInThai(docket) && (proposedText?.includes(referring) ?? true)
-    ? referring
-    : stated
-}
+const accusationText = ({docket}: DocketStepContext, stated: string): string =>
+  stated === formatComplaintCategoryInThai(docket) ? `ที่ปรากฏตามสำนวนที่ส่งมาด้วย (ลักษณะเรื่อง: ${stated})` : stated
 
 /**
  * The fixed text of the agenda item. It reveals nothing about the case, because it appears in the agenda, the

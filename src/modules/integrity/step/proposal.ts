@@ -8,7 +8,6 @@ import {invalidateAllAbilities} from '#services/accounts'
 import {
   type ApprovalKind,
   type ApprovalResult,
-  diffDocumentLines,
   headingBlock,
   type SignerCorrection,
   textBlock,
@@ -24,6 +23,7 @@ import type {DocketStepTable} from '../docket/tables.ts'
 import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
+import {compareStepDocuments} from './changed-facts.ts'
 import {allNamesConfirmed, createSecretComplainantDetector, selectTextsForAccused} from './disclosure.ts'
 import {issuedStepDocumentTemplate} from './issued-paper.ts'
 import {
@@ -58,7 +58,7 @@ export const docketStepApproval: ApprovalKind = {
     })),
   ],
   href: (id) => `/integrity/steps/${id}`,
-  async draw(db, id, frozen) {
+  async draw(db, id) {
     const step = await docketStepById(db, id)
     if (!step?.paper) return null
     const {unitId, reference} = await docketById(db, step.docketId)
@@ -76,11 +76,16 @@ export const docketStepApproval: ApprovalKind = {
     const blocks = references || enclosed || copies ? [...paper.blocks, changed] : paper.blocks
     const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
-    const request = {unitId, unitName: office, title: marked, amount: null}
-    // Add a covering memorandum to an order's approval request, unless the request was already submitted without one.
-    // Adding it then would change the submitted content, and a changed request cannot be signed.
-    if (form === 'order' && (frozen === undefined || 'memo' in frozen))
-      return {...request, names: {memo: ''}, ...buildOrderCoveringMemo(step.kind, unitId, paper)}
+    // The step stores its document, and `drifted` compares the facts of that document with the docket.
+    const facts = {
+      เรื่อง: title,
+      ถึง: to ?? null,
+      อ้างถึง: references ?? null,
+      สิ่งที่ส่งมาด้วย: enclosed ?? null,
+      สำเนาส่ง: copies ?? null,
+    }
+    const request = {unitId, unitName: office, title: marked, amount: null, facts: {...facts, ข้อกฎหมาย: undefined}}
+    if (form === 'order') return {...request, ...buildOrderCoveringMemo(step.kind, unitId, paper)}
     const document = paper.forSigner
       ? {opening: paper.forSigner, blocks: [headingBlock('คำสั่งที่เสนอให้ลงนาม'), textBlock(opening), ...blocks], closing}
       : {opening, blocks, closing, ...(urgency && {urgency})}
@@ -168,14 +173,11 @@ async function listDisclosures(at: DocketStepContext, kind: StepKind, row: Docke
  */
 function restoreDefaultWording(stored: string): StepDocument {
   const paper = readStepDocument(stored)
-  if (paper.wording) return {...paper, ...buildBodyFromStandardWording(paper.wording).document}
-  // When a document cited an order that had no number, earlier releases printed a row of dots for the number. Remove
-  // the dots, so that they do not count as a difference from the rebuilt document.
-  return readStepDocument(stored.replace(/ ที่ \.{20}(?= ลงวันที่)/g, ''))
+  return paper.wording ? {...paper, ...buildBodyFromStandardWording(paper.wording).document} : paper
 }
 
 /**
- * Rebuilds a proposed step's document from its original form input and the docket's current data, and lists the lines
+ * Rebuilds a proposed step's document from its original form input and the docket's current data, and lists the facts
  * that differ.
  */
 async function changedFacts(now: DocketStepContext, kind: StepKind, row: DocketStepTable): Promise<Message[]> {
@@ -187,8 +189,8 @@ async function changedFacts(now: DocketStepContext, kind: StepKind, row: DocketS
   // it would be rejected as a duplicate. The names in the text are not in question here.
   const body = {...readJson(row.typed), ...allNamesConfirmed, ...(kind.isOrder && {letter: ''})}
   try {
-    const {paper} = (await parseStepForm(kind, {...at, proposedText: JSON.stringify(stored)}, body, [])).step
-    return paper ? diffDocumentLines(stored, paper) : []
+    const {paper} = (await parseStepForm(kind, at, body, [])).step
+    return paper ? compareStepDocuments(at, stored, paper) : []
   } catch (error) {
     // Input that no longer validates, such as the name of someone since renamed, must not block the signature.
     if (error instanceof Refusal) return []

@@ -22,7 +22,7 @@ export function buildStepDocumentBody({docket}: Dossier, name: string, parts: Om
 export const parseStoredStepDocument = ({paper}: Pick<DocketStepTable, 'paper'>): StepDocument | null =>
   paper === null ? null : readStepDocument(paper)
 
-const collectTexts = (part: unknown): string[] =>
+export const collectTexts = (part: unknown): string[] =>
   typeof part === 'object' ? Object.values(part ?? {}).flatMap(collectTexts) : [cleanText(String(part))]
 
 /** Lists the texts that a step's document prints. */

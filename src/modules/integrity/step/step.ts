@@ -25,12 +25,6 @@ export type DocketStepContext = DocketSnapshot & {
   ability: Ability
   fromPaper?: boolean
   isCorrection?: boolean
-  /**
-   * The text of the step's document as it was submitted for signature. It is set only when the document is regenerated
-   * and compared with this text, to detect changes in the records. The generator must keep any older release's phrasing
-   * that it finds here, or the comparison would report a false change.
-   */
-  proposedText?: string
 }
 
 /** A step that is not yet stored. If it needs a signature, its date is today until it is signed. */

@@ -6,23 +6,26 @@ import {readJson} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
+  codedFact,
   createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
+  type FactRow,
+  freezeShippedWording,
   numericCell,
 } from '#services/approvals'
 import {buildBodyFromStandardWording} from '#services/documents'
 import {formatDay} from '#thai'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {describeCascadeDeviation} from '../cascade/negotiation.ts'
-import {formatWeight} from '../decimal.ts'
+import {formatIndicatorNumber, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
-import {describeIndicatorMeasurement} from '../indicator/measurement.ts'
+import {describeIndicatorMeasurement, parseYearlyTargets} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {type AgreementWithUnitName, agreementById} from './agreement.store.ts'
-import {agreementPath, agreementSubject, agreementTitle, formatAgreementParty} from './agreement.ts'
+import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
 import {findOpenAgreementChange} from './change.store.ts'
 import {
   type AgreementEdition,
@@ -87,16 +90,27 @@ async function drawAgreement(
     {kind: 'heading', text: change ? 'ตัวชี้วัดหลังการเปลี่ยนแปลง' : 'ตัวชี้วัด'},
     indicatorTable(after.indicators),
   ]
-  if (!frozen || 'namesSigners' in frozen) say('namesSigners', 'yes')
-  const firstBody =
-    say('agreementText', frozen ? 'summary' : 'clauses') === 'clauses' ? buildAgreementClauses : summaryBody
+  const body = change ? changeBody(row, change.reason, blocks) : buildAgreementClauses(row, blocks)
+  const {makerSignedOn} = change ?? row
   return {
     unitId: row.unitId,
     unitName: row.unitName,
     title: change ? `ขอเปลี่ยนแปลง${title} ครั้งที่ ${change.edition - 1}` : title,
     amount: null,
-    ...(change ? changeBody(row, change.reason, blocks) : firstBody(row, blocks)),
-    names: usedNames,
+    ...body,
+    facts: {
+      วันเริ่มต้น: undefined,
+      วันสิ้นสุด: undefined,
+      ปีงบประมาณ: row.fiscalYear,
+      กรอบการประเมิน: codedFact(row.framework, frameworkName(row.framework, 'th')),
+      เกณฑ์การให้คะแนน: codedFact(after.scale, thai(`agreement.scale.${after.scale}`)),
+      รอบรายงาน: change && after.periods.join(', '),
+      ผู้ทำคำรับรองลงนามเมื่อ: row.officialId && makerSignedOn && formatDay(makerSignedOn, 'th', 'long'),
+      ตัวชี้วัด: after.indicators
+        .filter((each) => !isIndicatorDropped(each))
+        .map((each) => toIndicatorFacts(each, Boolean(change))),
+    },
+    names: {...usedNames, namesSigners: 'yes', ...freezeShippedWording(body.wording)},
   }
 }
 
@@ -111,14 +125,20 @@ const changeBody = ({unitId}: AgreementWithUnitName, reason: string, blocks: Doc
     optional: {เหตุที่เปลี่ยนแปลง: reason},
   })
 
-/**
- * Builds the text of an approval request from an earlier release, which did not include the agreement's clauses. The
- * text must still match what was frozen at submission.
- */
-function summaryBody(row: AgreementWithUnitName, blocks: DocumentBlock[]) {
-  const opening = `ข้าพเจ้า ${formatAgreementParty(row.makerName, row.makerPost)} ขอให้คำรับรองแก่ ${formatAgreementParty(row.receiverName, row.receiverPost)} ว่าจะปฏิบัติราชการให้เกิดผลตามตัวชี้วัดและเป้าหมายต่อไปนี้`
-  return {document: {opening, blocks, closing}}
-}
+/** @param isChange a request for a change also states a changed direction, data source or evidence */
+const toIndicatorFacts = (row: IndicatorTable, isChange: boolean): FactRow => ({
+  id: row.id,
+  ตัวชี้วัด: row.name,
+  หน่วยวัด: row.measure,
+  น้ำหนัก: formatWeight(row.weight),
+  เป้าหมาย: row.direction === 'yes-no' ? null : parseYearlyTargets(row).map(formatIndicatorNumber).join(' / '),
+  วิธีวัด: codedFact([row.periodTargets, row.fraction, row.rollUp], describeIndicatorMeasurement(row, thai).join('; ')),
+  ...(isChange && {
+    ทิศทาง: codedFact(row.direction, thai(`agreement.direction.${row.direction}`)),
+    แหล่งข้อมูล: row.dataSource,
+    หลักฐาน: row.evidence,
+  }),
+})
 
 function buildFactsBlock(row: AgreementWithUnitName): DocumentBlock {
   const signed = row.officialId !== null && row.makerSignedOn !== null

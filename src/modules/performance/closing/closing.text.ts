@@ -5,7 +5,9 @@ import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalKind,
   appendAmendmentNumberToTitle,
+  codedFact,
   createSubmittedNameLookup,
+  type RequestFacts,
   toDocumentBlocks,
 } from '#services/approvals'
 import {buildBodyFromStandardWording} from '#services/documents'
@@ -94,6 +96,7 @@ const indicatorResults = ({measured}: AgencyScore) =>
     const last = results.at(-1)
     const assessed = last ? formatIndicatorValue(last.value, indicator, thai) : '-'
     return {
+      id: indicator.id,
       name: `${indicator.number}. ${indicator.name} (${indicator.measure})`,
       weight: formatWeight(indicator.weight),
       reported: last?.assessment ? formatIndicatorValue(last.assessment.reportedValue, indicator, thai) : assessed,
@@ -149,6 +152,22 @@ function buildTables(agencies: readonly AgencyScore[], previous: ApprovedYearEnd
   }
 }
 
+const listScoreFacts = (agencies: readonly AgencyScore[]): RequestFacts => ({
+  คะแนนรายหน่วยงาน: agencies.map((agency) => ({
+    id: agency.agreement.id,
+    หน่วยงาน: agency.name,
+    คะแนนเต็ม: fullScore(agency),
+    ประเมินตนเอง: formatOptionalScore(agency.sentScore),
+    คะแนนสิ้นปี: formatOptionalScore(agency.calculatedScore),
+    หมายเหตุ: codedFact([agency.period, agency.reported], describeGaps(agency, thai).join(' ')),
+  })),
+  ผลที่ปรับ: agencies.flatMap((agency) =>
+    indicatorResults(agency).flatMap(({id, name, reported, assessed, reason}) =>
+      reason ? {id, ตัวชี้วัด: name, หน่วยงาน: agency.name, ผลที่รายงาน: reported, ผลที่ประเมิน: assessed, เหตุผล: reason} : [],
+    ),
+  ),
+})
+
 export const buildClosingApprovalDocument: ApprovalKind['draw'] = async (db, id, frozenNames) => {
   const closing = await findAgreementClosing(db, {id})
   if (!closing) return null
@@ -158,12 +177,12 @@ export const buildClosingApprovalDocument: ApprovalKind['draw'] = async (db, id,
   const {agencies} = await readAgencyScores(db, closing)
   const {approved} = await listClosingApprovalRequests(db, id)
   // An amended score sheet cites the approval that it replaces, and the citation is saved when the sheet is submitted.
-  // Older approval requests have no citation. Do not add one to them, because that would change their text.
   const replaced = frozenNames?.amendment === undefined ? approved[0] : undefined
   const previousId = freezeName('amends', replaced?.id ?? '')
   const previous = previousId
     ? await readApprovedYearEndScores(db, previousId, freezeName('amendsOn', replaced?.closedOn ?? ''))
     : null
+  const named = agencies.map((each) => ({...each, name: freezeName(each.agreement.id, each.name)}))
   const body = buildBodyFromStandardWording({
     kind: agreementClosingApprovalKindName,
     unitId,
@@ -172,15 +191,12 @@ export const buildClosingApprovalDocument: ApprovalKind['draw'] = async (db, id,
       {คะแนนรายหน่วยงาน}
       {ผลที่ปรับ}
       จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติคะแนนสิ้นปี และแจ้งผลให้หน่วยงานทราบ`,
-    required: buildTables(
-      agencies.map((each) => ({...each, name: freezeName(each.agreement.id, each.name)})),
-      previous,
-    ),
+    required: buildTables(named, previous),
     optional: {จังหวัด: province, ปีงบประมาณ: String(fiscalYear), จำนวนหน่วยงาน: String(agencies.length)},
   })
   // The amendment number is how many times the score sheet has been approved before. It is saved with the request,
   // because counting again after this request's own approval would give one too many.
   const amendment = freezeName('amendment', String(approved.length))
   const title = appendAmendmentNumberToTitle(formatAgreementClosingTitle(closing), amendment)
-  return {unitId, unitName: province, title, amount: null, names, ...body}
+  return {unitId, unitName: province, title, amount: null, names, ...body, facts: listScoreFacts(named)}
 }

@@ -5,10 +5,13 @@ import {type Deps, type Reader, translator} from '#core'
 import {readJson} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
+  buildBodyAsSubmitted,
+  decisionById,
   findExpectedSigner,
   findOpenDecision,
   findPendingSigner,
   listPartySignatures,
+  parseNamesAtSubmission,
   type RequestDocument,
 } from '#services/approvals'
 import {
@@ -115,8 +118,12 @@ export const agreementDocumentTemplate: DocumentTemplate = {
     const {officialId, unitId, makerName} = found.agreement
     const name = (await loadUnitDirectoryOnDate(db, on)).get(unitId)?.label ?? makerName
     const signed = await withExpectedStandIn(deps, db, await withActualSigners(db, found.agreement))
-    const {document, wording} = buildAgreementClauses(signed, [])
     const requestId = await freezingRequestId(db, signed)
+    const request = requestId ? await decisionById(db, requestId) : undefined
+    const {document, wording} = buildBodyAsSubmitted(
+      buildAgreementClauses(signed, []),
+      request && parseNamesAtSubmission(request),
+    )
     const body = (await loadBodyWithCustomWording(db, wording, id, {requestId})) ?? document
     return {
       model: agreementDocument(signed, found.indicators, officialId === null ? name : makerName, body),

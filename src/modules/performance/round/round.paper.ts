@@ -1,14 +1,16 @@
 // The approval request for an appraisal round's announcement.
 
 import type {Reader} from '#core'
-import {orNotFound, readJson} from '#lib'
+import {orNotFound} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
+  codedFact,
   createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
   numericCell,
+  type RequestFacts,
 } from '#services/approvals'
 import {buildBodyFromStandardWording, type PlaceholderValue, replaceArchivedSignature} from '#services/documents'
 import {formatDay} from '#thai'
@@ -89,10 +91,6 @@ const defaultText = `
   {กำหนดเวลา}
   จึงประกาศมาให้ทราบโดยทั่วกัน`
 
-const textWithCitationAtEnd = defaultText
-  .replace(' {หลักเกณฑ์ที่อ้างถึง}', '')
-  .replace('{กำหนดเวลา}', '{กำหนดเวลา}\n{หลักเกณฑ์ที่อ้างถึง}')
-
 async function buildRoundRequest(
   db: Reader,
   id: string,
@@ -103,14 +101,7 @@ async function buildRoundRequest(
   const {say, usedNames} = createSubmittedNameLookup(frozen)
   const unitName = say(round.unitId, round.unitName)
   const {about, people, citation} = getRoundScheme(round)
-  // Announcements used to cite their legal source at the end instead of in the opening. An announcement submitted back
-  // then keeps that layout, so that it still matches the text stored with its approval request.
-  const citesAtEnd = say('citationPlace', frozen ? 'end' : 'opening') === 'end'
-  // Earlier releases worded this announcement in civil service terms, even for other staff categories. An announcement
-  // submitted for approval back then must keep that wording.
-  const usesCivilServiceTerms =
-    isCivilServantRound(round) || say('staffTerms', frozen ? 'civil-service' : 'own') !== 'own'
-  const source = citation.instrument ? `${citesAtEnd ? 'ที่มา: ' : 'และสอดคล้องกับ'}${citation.instrument}` : ''
+  const source = citation.instrument ? `และสอดคล้องกับ${citation.instrument}` : ''
   return {
     unitId: round.unitId,
     unitName,
@@ -119,17 +110,47 @@ async function buildRoundRequest(
     ...buildBodyFromStandardWording({
       kind: appraisalRoundApprovalKindName,
       unitId: round.unitId,
-      shipped: citesAtEnd ? textWithCitationAtEnd : defaultText,
-      required: {ผู้รับการประเมิน: people.th, ...roundFacts(round, usesCivilServiceTerms)},
+      shipped: defaultText,
+      required: {ผู้รับการประเมิน: people.th, ...roundPlaceholders(round)},
       optional: {ชื่อการประเมิน: about.th, หน่วยงาน: unitName, หลักเกณฑ์ที่อ้างถึง: source},
     }),
+    facts: {
+      ...listRoundFacts(round),
+      ผู้รับการประเมิน: codedFact(round.staffKind, people.th),
+      ชื่อการประเมิน: undefined,
+      หลักเกณฑ์ที่อ้างถึง: undefined,
+    },
     names: usedNames,
   }
 }
 
-function roundFacts(round: AppraisalRoundRow, usesCivilServiceTerms: boolean): Record<string, PlaceholderValue> {
+function listRoundFacts(round: AppraisalRoundRow): RequestFacts {
+  const {forAll, byType} = parseRoundCompetencies(round)
+  return {
+    วิธีการประเมิน: round.method,
+    สัดส่วนผลสัมฤทธิ์ของงาน: formatWeight(round.resultsWeight),
+    สัดส่วนพฤติกรรม: formatWeight(round.behaviourWeight),
+    สัดส่วนผลสัมฤทธิ์ของผู้ทดลองปฏิบัติหน้าที่: formatWeight(round.probationResultsWeight),
+    จำนวนครั้งที่มาสายได้: round.lateLimit,
+    ระดับผลการประเมิน: parseRatingBands(round).map(({grade, from}) => ({
+      id: grade,
+      ระดับ: grade,
+      คะแนนตั้งแต่: formatWeight(from),
+    })),
+    สมรรถนะของทุกตำแหน่ง: forAll.join(', '),
+    สมรรถนะตามประเภท: Object.entries(byType).flatMap(([type, names]) =>
+      names.length > 0 ? {id: type, ประเภท: type, สมรรถนะ: names.join(', ')} : [],
+    ),
+    กำหนดตกลงตัวชี้วัด: formatLongDate(round.agreedBy),
+    กำหนดให้คะแนน: formatLongDate(round.scoredBy),
+    กำหนดให้ความเห็น: formatLongDate(round.reviewedBy),
+    กำหนดรับทราบผล: formatLongDate(round.acknowledgedBy),
+  }
+}
+
+function roundPlaceholders(round: AppraisalRoundRow): Record<string, PlaceholderValue> {
   const bands = parseRatingBands(round)
-  const {forAll, byType} = usesCivilServiceTerms ? readJson(round.competencies) : parseRoundCompetencies(round)
+  const {forAll, byType} = parseRoundCompetencies(round)
   const days = [
     {label: 'ตกลงตัวชี้วัดภายในวันที่', value: formatLongDate(round.agreedBy)},
     {label: 'ผู้ประเมินให้คะแนนภายในวันที่', value: formatLongDate(round.scoredBy)},
@@ -147,7 +168,7 @@ function roundFacts(round: AppraisalRoundRow, usesCivilServiceTerms: boolean): R
         rows: [
           {label: 'ผลสัมฤทธิ์ของงาน', value: `ร้อยละ ${formatWeight(round.resultsWeight)}`},
           {
-            label: usesCivilServiceTerms ? 'พฤติกรรมการปฏิบัติราชการ' : 'พฤติกรรมการปฏิบัติงาน',
+            label: isCivilServantRound(round) ? 'พฤติกรรมการปฏิบัติราชการ' : 'พฤติกรรมการปฏิบัติงาน',
             value: `ร้อยละ ${formatWeight(round.behaviourWeight)}`,
           },
           ...probationRows(round),

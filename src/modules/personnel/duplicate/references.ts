@@ -126,8 +126,9 @@ const uncleared: SilentReference[] = [
   {table: 'recusal', column: 'personId'},
   {table: 'leaveStatement', column: 'makerIds', inText: true},
   {table: 'planItem', column: 'auditors', inText: true},
-  // An approval request stores a JSON snapshot of names, whose keys can be officials' IDs.
+  // An approval request stores JSON snapshots of names and facts, whose keys can be officials' IDs.
   {table: 'decision', column: 'names', inText: true},
+  {table: 'decision', column: 'facts', inText: true},
   {table: 'paperRecord', column: 'subjectId'},
   {table: 'appraisalShare'},
   {table: 'keyedLine'},

@@ -6,6 +6,7 @@ import {conflict} from '#lib'
 import {
   type ApprovalKind,
   assessDutyWaiverConflictOfInterest,
+  codedFact,
   type DocumentBlock,
   documentCell,
   headingBlock,
@@ -101,6 +102,14 @@ export const disposalApprovalKind: ApprovalKind = {
       title: `ขออนุมัติทำลายตาม${disposalListTitle(list)}`,
       amount: null,
       ...body,
+      facts: {
+        ประเภทข้อมูล: codedFact(list.kind, thai(`retention.kind.${list.kind}`)),
+        บัญชีหนังสือขอทำลาย: rows.map(({id, reference, endedOn}) => ({
+          id,
+          เลขทะเบียน: reference,
+          วันที่เรื่องยุติ: formatShortDate(endedOn),
+        })),
+      },
     }
   },
   async requireAuthor(_, db, {ability}, id) {

@@ -1,12 +1,14 @@
 // Builds the report of an assessment for the governor and the Comptroller General's Department. Like all official
 // documents, the report is in Thai.
 import {
+  codedFact,
   type DocumentBlock,
   type DocumentBody,
   documentCell,
   headingBlock,
   linesToBlocks,
   numericCell,
+  type RequestFacts,
 } from '#services/approvals'
 import {buildBodyFromStandardWording} from '#services/documents'
 import {formatDay} from '#thai'
@@ -61,21 +63,6 @@ const planHeading = 'แผนปรับปรุง'
 const earlierHeading = 'ข้อเสนอแนะจากการประเมินครั้งก่อนที่ยังไม่ยุติ'
 const resultLabel = 'ผลการประเมิน'
 const planColumns = ['สิ่งที่จะทำ', 'ผู้รับผิดชอบ', 'กำหนดเสร็จ']
-const oldSignerLabel = 'ผู้ลงนามสรุปผลในระบบ'
-const oldScoreLabel = 'คะแนน'
-
-/**
- * Whether a report was frozen by an older Mukda version, which printed neither the highest score nor the sources of
- * recommendations.
- */
-const hasOldLayout = ({blocks}: DocumentBody): boolean =>
-  blocks.some((block, index) => {
-    if (block.kind === 'facts') return block.rows.some(({label}) => label === oldSignerLabel)
-    const title = blocks[index - 1]
-    if (block.kind !== 'table' || title?.kind !== 'heading') return false
-    if (title.text === earlierHeading) return block.head[1]?.text === planColumns[0]
-    return title.text === scoreHeading && block.head.at(-1)?.text === oldScoreLabel
-  })
 
 /** Counts the improvements that a report prints without an owner or without a due date. */
 export const countImprovementsLackingOwnerOrDate = ({blocks}: DocumentBody): number =>
@@ -100,21 +87,13 @@ export function removeLegacyCalculatedVerdict(
   })
 }
 
-/**
- * Extracts the results from an assessment report, so that two versions of the report can be compared. The improvement
- * plan is omitted because it keeps changing. A self-assessment's list of assessors is also omitted, because it names
- * everyone who entered a score, including a user who only restored an earlier value.
- */
-export function extractComparableResults({blocks}: DocumentBody, row: QualityAssessmentTable): DocumentBlock[] {
+/** Returns a report without its improvement plan, which keeps changing after the report is noted. */
+export function dropImprovementPlan(document: DocumentBody): DocumentBody {
+  const {blocks} = document
   const plan = blocks.findIndex(
     (block) => block.kind === 'heading' && [planHeading, earlierHeading].includes(block.text),
   )
-  const isCompared = ({label}: {label: string}) =>
-    label === resultLabel || (!isSelfAssessment(row) && ![periodLabel, completionLabel].includes(label))
-  return removeLegacyCalculatedVerdict(blocks, row)
-    .slice(0, plan < 0 ? undefined : plan)
-    .filter((block) => block.kind !== 'text' || !block.text.startsWith(amendsLine))
-    .map((block) => (block.kind === 'facts' ? {...block, rows: block.rows.filter(isCompared)} : block))
+  return {...document, blocks: blocks.slice(0, plan < 0 ? undefined : plan)}
 }
 
 const defaultWording = `
@@ -122,12 +101,7 @@ const defaultWording = `
   {ผลการประเมิน}
   จึงเรียนมาเพื่อโปรดทราบ`
 
-/**
- * Builds the body of an assessment report. To compare current data with a report that was already submitted, pass that
- * report as `frozen`. Its layout is then reused, so that layout changes do not show up as differences.
- */
-export function buildAssessmentReportBody(reported: AssessmentReportData, frozen?: DocumentBody) {
-  const isOldLayout = frozen !== undefined && hasOldLayout(frozen)
+export function buildAssessmentReportBody(reported: AssessmentReportData) {
   const {row, by, scores, actions} = reported
   return buildBodyFromStandardWording({
     kind: assessmentApprovalKindName,
@@ -136,37 +110,27 @@ export function buildAssessmentReportBody(reported: AssessmentReportData, frozen
     required: {
       ผลการประเมิน: [
         ...linesToBlocks(isBeingAmended(row) ? `${amendsLine} ${formatShortDate(row.reportedOn)}` : null),
-        {kind: 'facts', rows: buildFactRows(reported, isOldLayout, frozen)},
+        {kind: 'facts', rows: buildFactRows(reported)},
         ...linesToBlocks(row.summary),
-        ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores, isOldLayout) : []),
+        ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores) : []),
         ...buildGapBlocks(by, scores),
         ...listedRecommendations(actions),
         ...buildPlanBlocks(
           planHeading,
           actions.filter(({sameAsId}) => sameAsId === null),
         ),
-        ...(isOldLayout
-          ? buildPlanBlocks(earlierHeading, reported.earlier)
-          : listEarlierRecommendations(reported.earlier)),
+        ...listEarlierRecommendations(reported.earlier),
       ],
     },
     optional: {ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: formatAssessedByText(row)},
   })
 }
 
-const scoreTable = (
-  by: StandardsEdition,
-  scores: readonly PracticeScoreTable[],
-  isOldLayout: boolean,
-): DocumentBlock[] => [
+const scoreTable = (by: StandardsEdition, scores: readonly PracticeScoreTable[]): DocumentBlock[] => [
   headingBlock(scoreHeading),
   {
     kind: 'table',
-    head: [
-      documentCell('รหัส'),
-      documentCell('มาตรฐาน'),
-      numericCell(isOldLayout ? oldScoreLabel : `คะแนน (เต็ม ${highestScaleScore(by.scale)})`),
-    ],
+    head: [documentCell('รหัส'), documentCell('มาตรฐาน'), numericCell(`คะแนน (เต็ม ${highestScaleScore(by.scale)})`)],
     rows: standardRows(by, scores),
   },
 ]
@@ -175,17 +139,12 @@ const scoreTable = (
  * Describes the period of an assessment, or only its completion date if no start date was stated. For an assessment
  * entered afterwards, `startsOn` is merely the date of entry or the due date.
  */
-function describeDates(row: QualityAssessmentTable, frozen?: DocumentBody) {
+function describeDates(row: QualityAssessmentTable) {
   const {startsOn, completedOn, dueOn, onPaper} = row
   const isKnown =
     !isFromExternalAssessorReport(row) && startsOn < (completedOn ?? '') && !(onPaper === 1 && startsOn === dueOn)
   if (isKnown) return {label: periodLabel, value: `${formatShortDate(startsOn)} ถึง ${formatShortDate(completedOn)}`}
-  // Older Mukda versions labelled this row 'period' even if it showed a single date. If the stored report has that
-  // label, keep it.
-  const hasPeriod = frozen?.blocks.some(
-    (block) => block.kind === 'facts' && block.rows.some(({label}) => label === periodLabel),
-  )
-  return {label: hasPeriod ? periodLabel : completionLabel, value: formatShortDate(completedOn)}
+  return {label: completionLabel, value: formatShortDate(completedOn)}
 }
 
 /**
@@ -206,7 +165,7 @@ function buildAssessorRows({row, scores, team}: AssessmentReportData) {
     }))
 }
 
-function buildFactRows(reported: AssessmentReportData, isOldLayout: boolean, frozen?: DocumentBody) {
+function buildFactRows(reported: AssessmentReportData) {
   const {row, by, scores} = reported
   const result = calculateAssessmentResult(scores, by.scale)
   const verdict = getManuallyEnteredVerdict(row, scores)
@@ -214,9 +173,9 @@ function buildFactRows(reported: AssessmentReportData, isOldLayout: boolean, fro
   return [
     {label: 'มาตรฐานที่ใช้ประเมิน', value: by.name.th},
     ...buildAssessorRows(reported),
-    describeDates(row, frozen),
+    describeDates(row),
     {label: resultLabel, value: verdict && score ? `${verdict} (${score})` : (verdict ?? score ?? '-')},
-    ...(row.verdictByName ? [{label: isOldLayout ? oldSignerLabel : 'ผู้สรุปผลการประเมิน', value: row.verdictByName}] : []),
+    ...(row.verdictByName ? [{label: 'ผู้สรุปผลการประเมิน', value: row.verdictByName}] : []),
   ]
 }
 
@@ -293,4 +252,58 @@ function listEarlierRecommendations(actions: readonly EarlierImprovement[]): Doc
   )
   const head = ['ที่มา', 'ข้อเสนอแนะ', ...planColumns].map(documentCell)
   return rows.length === 0 ? [] : [headingBlock(earlierHeading), {kind: 'table', head, rows}]
+}
+
+/**
+ * Lists the results that a report states. A self-assessment's assessors are no result, because they include everyone
+ * who entered a score, even a user who only restored an earlier value.
+ */
+export function listAssessmentResultFacts(reported: AssessmentReportData): RequestFacts {
+  const {row, by, scores, actions} = reported
+  const averages = averageScoresByStandard(scores)
+  return {
+    ...(!isSelfAssessment(row) && listAssessorFacts(reported)),
+    มาตรฐานที่ใช้ประเมิน: codedFact(row.edition, by.name.th),
+    ผลการประเมิน: getManuallyEnteredVerdict(row, scores) ?? null,
+    คะแนนรวม: calculateAssessmentResult(scores, by.scale)?.percent.toFixed(1) ?? row.statedScore,
+    สรุปผล: row.summary,
+    คะแนนรายมาตรฐาน: [...averages].map(([code, {average}]) => ({
+      id: code,
+      มาตรฐาน: code,
+      คะแนน: average?.toFixed(1) ?? null,
+    })),
+    ข้อสังเกตและข้อเสนอแนะ: scores.flatMap(({practice, gap, remedy, answer}) =>
+      gap === null ? [] : {id: practice, รหัส: practice, สิ่งที่ยังขาด: gap, ข้อเสนอแนะ: remedy, คำชี้แจง: answer},
+    ),
+    ข้อเสนอแนะของผู้ประเมิน: actions.flatMap(({id, isListed, practice, gap, recommendation}) =>
+      isListed ? {id, ข้อเสนอแนะ: recommendation, รหัส: practice, ข้อสังเกต: gap} : [],
+    ),
+  }
+}
+
+const listAssessorFacts = (reported: AssessmentReportData): RequestFacts => ({
+  ผู้ประเมิน: buildAssessorRows(reported)
+    .map(({value}) => value)
+    .join('\n'),
+  ผู้สรุปผลการประเมิน: reported.row.verdictByName,
+})
+
+const toImprovementFacts = ({id, remedy, ownerName, dueOn}: ImprovementActionTable) => ({
+  id,
+  สิ่งที่จะทำ: remedy,
+  ผู้รับผิดชอบ: ownerName,
+  กำหนดเสร็จ: formatShortDate(dueOn),
+})
+
+/** Lists all facts that a report states. */
+export function listAssessmentReportFacts(reported: AssessmentReportData): RequestFacts {
+  const {row, actions, earlier} = reported
+  return {
+    วิธีประเมิน: codedFact(row.kind, formatAssessedByText(row)),
+    ...listAssessorFacts(reported),
+    วันที่ประเมิน: describeDates(row).value,
+    ...listAssessmentResultFacts(reported),
+    แผนปรับปรุง: actions.filter(({sameAsId}) => sameAsId === null).map(toImprovementFacts),
+    ข้อเสนอแนะจากการประเมินครั้งก่อน: earlier.map(toImprovementFacts),
+  }
 }

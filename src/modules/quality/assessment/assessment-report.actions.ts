@@ -1,12 +1,11 @@
-import {isDeepStrictEqual} from 'node:util'
 import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {applyOfficeTemplateEdits} from '#modules/audit'
 import {
   type ApprovalResult,
   type ApprovalSubmissionInput,
+  compareRequestFacts,
   listRecordDecisions,
-  parseDecisionContent,
   submitForApproval,
   withdrawReturnedRequest,
 } from '#services/approvals'
@@ -19,7 +18,7 @@ import {
   isAssessmentReportUnsubmitted,
   isBeingAmended,
 } from './assessment.ts'
-import {buildAssessmentReportBody, extractComparableResults} from './assessment-document.ts'
+import {buildAssessmentReportBody, dropImprovementPlan, listAssessmentResultFacts} from './assessment-document.ts'
 import {assessmentResultsLetterTemplate} from './assessment-letter.paper.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {readAssessmentReportData} from './read-report.ts'
@@ -113,18 +112,8 @@ export const assessmentAmendmentWithdrawal = assessments.withdrawal({
     const noted = (await listRecordDecisions(tx.db, assessmentSubject, row.id)).find(({state}) => state === 'noted')
     if (!noted || !isAssessmentReportUnsubmitted(row)) throw conflict('assessment.problem.state')
     const reported = await readAssessmentReportData(tx.db, row)
-    const document = await applyOfficeTemplateEdits(
-      tx.db,
-      buildAssessmentReportBody(reported, parseDecisionContent(noted)),
-      row.id,
-      noted.id,
-    )
-    if (
-      !isDeepStrictEqual(
-        extractComparableResults(document, row),
-        extractComparableResults(parseDecisionContent(noted), row),
-      )
-    )
+    const today = buildAssessmentReportBody(reported)
+    if (compareRequestFacts(noted, dropImprovementPlan(today.document), listAssessmentResultFacts(reported)).length > 0)
       throw conflict('assessment.problem.differsFromNoted')
     await withdrawReturnedRequest(tx, assessmentSubject, row.id)
     const restored = {state: 'reported', document: noted.content, decisionId: noted.id} as const

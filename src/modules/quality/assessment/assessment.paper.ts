@@ -1,17 +1,11 @@
 // The memorandum and approval request that submit an assessment's report to the governor.
 
 import {type Reader, translator} from '#core'
-import {
-  applyOfficeTemplateEdits,
-  defineAuditMemorandum,
-  deputyApprovalRoute,
-  governorApprovalRoute,
-  loadAuditUnitNames,
-} from '#modules/audit'
-import {type ApprovalKind, type ApprovalRequest, diffDocumentLines, listRecordDecisions} from '#services/approvals'
+import {defineAuditMemorandum, deputyApprovalRoute, governorApprovalRoute, loadAuditUnitNames} from '#modules/audit'
+import type {ApprovalKind, ApprovalRequest} from '#services/approvals'
 import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentApprovalKindName, assessmentPath, assessmentSubject} from './assessment.ts'
-import {buildAssessmentReportBody} from './assessment-document.ts'
+import {buildAssessmentReportBody, listAssessmentReportFacts} from './assessment-document.ts'
 import {loadImprovementPlanWarnings, readAssessmentReportContent} from './assessment-letter.paper.ts'
 import {applyAssessmentDecision, proposeAssessment, reopenAssessmentReport} from './assessment-report.actions.ts'
 import {readAssessmentReportData} from './read-report.ts'
@@ -35,13 +29,6 @@ export const assessmentApprovalKind: ApprovalKind = {
   routes: [governorApprovalRoute, deputyApprovalRoute],
   href: assessmentPath,
   draw: buildApprovalRequest,
-  async drifted(_deps, db, {subjectId, document}) {
-    const row = await assessmentById(db, subjectId)
-    if (!row) return []
-    const [request] = await listRecordDecisions(db, assessmentSubject, subjectId)
-    const body = buildAssessmentReportBody(await readAssessmentReportData(db, row), document)
-    return diffDocumentLines(document, await applyOfficeTemplateEdits(db, body, subjectId, request?.id))
-  },
   earliestDay: async (db, id) => (await assessmentById(db, id))?.completedOn,
   warnings: async ({db}, id, lang) =>
     (await loadImprovementPlanWarnings(db, id)).map(({key, values}) => translator(lang)(key, values)),
@@ -54,8 +41,17 @@ export const assessmentApprovalKind: ApprovalKind = {
 }
 
 async function buildApprovalRequest(db: Reader, id: string): Promise<ApprovalRequest | null> {
-  const content = await readAssessmentReportContent(db, await assessmentById(db, id))
-  if (!content) return null
+  const row = await assessmentById(db, id)
+  const content = await readAssessmentReportContent(db, row)
+  if (!row || !content) return null
+  const reported = await readAssessmentReportData(db, row)
   const unitName = (await loadAuditUnitNames(db, [content.unitId])).get(content.unitId) ?? ''
-  return {...content, unitName, amount: null, asks: 'information'}
+  return {
+    ...content,
+    unitName,
+    amount: null,
+    asks: 'information',
+    facts: listAssessmentReportFacts(reported),
+    redrawn: buildAssessmentReportBody(reported).document,
+  }
 }

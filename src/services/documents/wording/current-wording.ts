@@ -7,7 +7,7 @@ import {listDocumentEditions} from '../issued.store.ts'
 import type {WordingTable} from '../tables.ts'
 import {markRestrictedAmountsInWording} from './typed-facts.ts'
 import {listWordingVersions} from './wording.store.ts'
-import {fillWordingPlaceholders, shippedText, validateWording, type Wording} from './wording.ts'
+import {fillWordingPlaceholders, getPlaceholderValues, shippedText, validateWording, type Wording} from './wording.ts'
 
 /**
  * The point in time after which edits to a document's wording are ignored, so that a submitted or archived document
@@ -53,6 +53,22 @@ export function selectApplicableWordingVersion(
   return {text, saved, isOutdated, urgency: own?.urgency ?? null}
 }
 
+const loadApplicableWording = async (db: Reader, wording: Wording, subjectId: string, moment: WordingVersionCutoff) =>
+  selectApplicableWordingVersion(await listWordingVersions(db, wording, subjectId), wording, {
+    ...moment,
+    printedId: await findPrintedId(db, wording, subjectId),
+  })
+
+/** Returns the placeholders whose values are phrases, and the names of all placeholders that the office's wording omits. */
+export async function loadWordingFacts(db: Reader, wording: Wording, subjectId: string, moment: WordingVersionCutoff) {
+  const {text} = await loadApplicableWording(db, wording, subjectId, moment)
+  const values = [...getPlaceholderValues(wording)]
+  return {
+    phrases: Object.fromEntries(values.flatMap(([name, value]) => (typeof value === 'string' ? [[name, value]] : []))),
+    omitted: values.flatMap(([name]) => (text.includes(`{${name}}`) ? [] : name)),
+  }
+}
+
 /** Returns the body in the office's wording, or null if the office has changed nothing. */
 export async function loadBodyWithCustomWording(
   db: Reader,
@@ -60,11 +76,7 @@ export async function loadBodyWithCustomWording(
   subjectId: string,
   moment: WordingVersionCutoff = {},
 ): Promise<DocumentBody | null> {
-  const {text, saved, urgency} = selectApplicableWordingVersion(
-    await listWordingVersions(db, wording, subjectId),
-    wording,
-    {...moment, printedId: await findPrintedId(db, wording, subjectId)},
-  )
+  const {text, saved, urgency} = await loadApplicableWording(db, wording, subjectId, moment)
   if (saved === null && urgency === null) return null
   return {...fillWordingPlaceholders(markRestrictedAmountsInWording(text, wording), wording), ...(urgency && {urgency})}
 }

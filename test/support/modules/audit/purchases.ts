@@ -44,7 +44,10 @@ export function createFakePurchases(routes: ApprovalKind['routes'] = usualRoutes
     subject: 'Purchase',
     routes,
     href: (id) => `/purchases/${id}`,
-    draw: async (_, id) => cache.get(id) ?? null,
+    async draw(_, id) {
+      const request = cache.get(id)
+      return request ? {...request, facts: {คำขอ: request.document.opening, ...request.facts}} : null
+    },
     async ended(_, __, how) {
       ended.push(how)
     },
@@ -70,6 +73,7 @@ export function createFakePurchases(routes: ApprovalKind['routes'] = usualRoutes
         title: `ขออนุมัติจัดซื้อ ${id.slice(-4)}`,
         amount,
         document,
+        facts: {},
         ...(asks ? {asks} : {}),
       })
       return id

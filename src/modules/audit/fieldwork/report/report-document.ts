@@ -3,10 +3,12 @@
 import {type Reader, translator} from '#core'
 import {
   buildLabelledDocumentBlocks,
+  codedFact,
   type DocumentBlock,
   documentCell,
   headingBlock,
   numericCell,
+  type RequestFacts,
 } from '#services/approvals'
 import {buildBodyFromStandardWording} from '#services/documents'
 import {type Day, formatBaht, formatNumber, parseTextIntoBlocks} from '#thai'
@@ -123,7 +125,7 @@ export async function buildEngagementReportBody(
 }
 
 /** Builds the paragraph that states the audit's origin: the annual plan, or a special order. */
-export async function buildAuditOriginParagraph(db: Reader, engagement: EngagementTable): Promise<DocumentBlock[]> {
+async function buildAuditOriginParagraph(db: Reader, engagement: EngagementTable): Promise<DocumentBlock[]> {
   const {planItemId, fiscalYear, specialReason, specialLetter, specialDueOn} = engagement
   const parts = planItemId
     ? [
@@ -140,20 +142,45 @@ export async function buildAuditOriginParagraph(db: Reader, engagement: Engageme
 }
 
 /**
- * Builds the sections of the report whose source data the audit team can still edit after submission. They are compared
- * with the submitted report to detect changes. Agency responses are excluded, so that a late response cannot delay the
- * governor's decision.
+ * Returns the facts and the text of the parts that the audit team can still edit after submission. Agency responses are
+ * excluded, so that a late response cannot delay the governor's decision.
  */
-export const buildEditableReportSections = (file: EngagementWithRelatedRecords): DocumentBlock[] => [
-  ...parseTextIntoBlocks(file.engagement.scope),
-  ...(isConsulting(file.engagement)
-    ? parseTextIntoBlocks(file.engagement.answer)
+export async function describeEditableReportParts(db: Reader, file: EngagementWithRelatedRecords) {
+  const {engagement} = file
+  const [facts, blocks] = isConsulting(engagement)
+    ? [{คำปรึกษา: engagement.answer}, parseTextIntoBlocks(engagement.answer)]
     : [
-        {kind: 'facts' as const, rows: typeAndDateRows(file.engagement)},
-        ...objectiveBlocks(file),
-        ...conclusionBlocks(file),
-      ]),
-]
+        await listAuditFacts(db, file),
+        [
+          ...(await buildAuditOriginParagraph(db, engagement)),
+          {kind: 'facts' as const, rows: typeAndDateRows(engagement)},
+          ...objectiveBlocks(file),
+          ...conclusionBlocks(file),
+        ],
+      ]
+  return {
+    facts: {เรื่อง: engagement.title, ขอบเขต: engagement.scope, ...facts},
+    redrawn: {opening: '', blocks: [...parseTextIntoBlocks(engagement.scope), ...blocks], closing: ''},
+  }
+}
+
+async function listAuditFacts(db: Reader, {engagement, small}: EngagementWithRelatedRecords): Promise<RequestFacts> {
+  const {planItemId, kind} = engagement
+  const isInPlan = Boolean(planItemId && (await findApprovedPlanItem(db, planItemId)))
+  const special = planItemId ? undefined : engagement
+  return {
+    อยู่ในแผนการตรวจสอบ: codedFact(isInPlan, isInPlan ? 'ใช่' : 'ไม่ใช่'),
+    หนังสือหรือคำสั่งที่ให้ตรวจ: special?.specialLetter ?? null,
+    เหตุที่ตรวจนอกแผน: special?.specialReason ?? null,
+    กำหนดรายงานผล: formatLongDateOrDash(special?.specialDueOn ?? null),
+    ประเภทการตรวจสอบ: codedFact(kind, t(`audit.kind.${kind}`)),
+    วันเริ่มปฏิบัติงาน: formatLongDateOrDash(engagement.startedOn),
+    วันที่ปฏิบัติงานเสร็จ: formatLongDateOrDash(engagement.fieldworkEndedOn),
+    วันที่แจ้งร่างรายงาน: formatLongDateOrDash(engagement.draftIssuedOn),
+    ผลตามวัตถุประสงค์: small.objective.map(({id, words, more}) => ({id, วัตถุประสงค์: words, ผลการตรวจสอบ: more})),
+    สรุปผลโดยรวม: engagement.conclusion,
+  }
+}
 
 const defaultAdviceWording = `
   ตามที่{ผู้ขอรับคำปรึกษา}ขอรับคำปรึกษาเรื่อง “{เรื่องที่ขอรับคำปรึกษา}” {วันที่ขอ} นั้น ขอรายงานผลดังนี้

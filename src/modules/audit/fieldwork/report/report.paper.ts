@@ -1,13 +1,7 @@
 // The engagement report as a memorandum to the governor, and its approval type.
 
 import type {Reader} from '#core'
-import {
-  type ApprovalKind,
-  type ApprovalRequest,
-  assessDutyWaiverConflictOfInterest,
-  findLinesMissingFromDocument,
-  listRecordDecisions,
-} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, assessDutyWaiverConflictOfInterest} from '#services/approvals'
 import {readDocumentBody} from '#services/documents'
 import {bangkokDay} from '#thai'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
@@ -31,7 +25,7 @@ import {
   engagementReportPath,
   isReportDecided,
 } from './report.ts'
-import {buildAuditOriginParagraph, buildEditableReportSections, buildEngagementReportBody} from './report-document.ts'
+import {buildEngagementReportBody, describeEditableReportParts} from './report-document.ts'
 import {listChangesSinceDecision} from './report-since.page.ts'
 import {summariseReport} from './report-summary.page.ts'
 
@@ -56,17 +50,6 @@ export const engagementReportApproval: ApprovalKind = {
   routes: [governorApprovalRoute, deputyApprovalRoute],
   href: engagementReportPath,
   draw: drawReport,
-  async drifted(_deps, db, {subjectId, document}, on) {
-    const engagement = await engagementById(db, subjectId)
-    if (!engagement) return []
-    // Consulting reports, and reports submitted by earlier releases, have no paragraph on the audit's origin.
-    const hasOrigin = document.blocks.some((block) => block.kind === 'labelled' && block.label === 'ที่มา')
-    const origin = hasOrigin ? await buildAuditOriginParagraph(db, engagement) : []
-    return findLinesMissingFromDocument(document, [
-      ...origin,
-      ...buildEditableReportSections(await readEngagementWithRelatedRecords(db, engagement, on)),
-    ])
-  },
   summarise: summariseReport,
   printed: engagementReportMemo,
   requireAuthor: engagementReportMemo.requireAuthor,
@@ -91,38 +74,28 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
   if (!engagement || !report || isReportedOnPaper(engagement)) return null
   const unitName = (await loadAuditUnitNames(db, [engagement.unitId])).get(engagement.unitId) ?? ''
   const more = report.edition > 1 ? ` ฉบับที่ ${report.edition}` : ''
-  return {
-    unitId: engagement.unitId,
-    unitName,
-    title: `${await reportTitle(db, engagement)}${more}`,
-    amount: null,
-    asks: (await listReportOrders(db, report.id)).length > 0 ? 'orders' : 'information',
-    ...(report.document ? {document: readDocumentBody(report.document)} : await liveBody(db, engagement, report)),
-  }
-}
-
-/**
- * Builds the report's subject line. If the engagement's title already starts with the verb 'audit', the verb is not
- * added again. If an earlier version of the report was submitted with the verb doubled, that wording is kept.
- */
-async function reportTitle(db: Reader, engagement: EngagementRow): Promise<string> {
-  const {id, title} = engagement
-  const verb = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
-  const fullTitle = `รายงานผลการ${verb}: ${title}`
-  const requests = await listRecordDecisions(db, 'Engagement', id)
-  const isFrozen = requests.some((each) => each.title.startsWith(`รายงานผลการ${verb}: ${verb}`))
-  return isFrozen || !title.startsWith(verb) ? fullTitle : `รายงานผลการ${title}`
-}
-
-async function liveBody(
-  db: Reader,
-  engagement: EngagementRow,
-  report: Awaited<ReturnType<typeof listEngagementReports>>[0],
-) {
   const file = await readEngagementWithRelatedRecords(
     db,
     engagement,
     engagement.startedOn ?? bangkokDay(engagement.recordedAt),
   )
-  return buildEngagementReportBody(db, file, {...report, disclosure: buildReviewMethodDisclosure(file)}, null)
+  const draft = {...report, disclosure: buildReviewMethodDisclosure(file)}
+  return {
+    unitId: engagement.unitId,
+    unitName,
+    title: `${reportTitle(engagement)}${more}`,
+    amount: null,
+    asks: (await listReportOrders(db, report.id)).length > 0 ? 'orders' : 'information',
+    ...(report.document
+      ? {document: readDocumentBody(report.document)}
+      : await buildEngagementReportBody(db, file, draft, null)),
+    ...(await describeEditableReportParts(db, file)),
+  }
+}
+
+/** Builds the report's subject line. If the engagement's title already starts with the verb, it is not added again. */
+function reportTitle(engagement: EngagementRow): string {
+  const {title} = engagement
+  const verb = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
+  return title.startsWith(verb) ? `รายงานผลการ${title}` : `รายงานผลการ${verb}: ${title}`
 }

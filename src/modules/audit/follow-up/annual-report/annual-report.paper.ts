@@ -70,7 +70,9 @@ async function drawAnnualReport(db: Reader, id: string): Promise<ApprovalRequest
   const unitName = (await loadAuditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
   const title = formatTitle(row)
   const document = readDocumentBody(row.document)
-  return {unitId: row.unitId, unitName, title, amount: null, asks: 'information', document}
+  // The report's figures are stored with the record, and `drifted` compares them.
+  const facts = {ปีงบประมาณ: row.fiscalYear}
+  return {unitId: row.unitId, unitName, title, amount: null, asks: 'information', document, facts}
 }
 
 const formatTitle = ({fiscalYear}: AnnualAuditReportTable): string =>

@@ -79,6 +79,7 @@ async function buildCharterRequest(
       required: {ข้อความของกฎบัตร: row.text.split(/\n+/).map((line) => textBlock(line.trim()))},
       optional: {หน่วยตรวจสอบ: unitName, ฉบับที่: String(row.edition)},
     }),
+    facts: {ข้อความของกฎบัตร: row.text},
     names: usedNames,
   }
 }

@@ -5,6 +5,7 @@ import {
   type ApprovalKind,
   type ApprovalRequest,
   assessPlanApprovalConflictOfInterest,
+  codedFact,
   createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
@@ -108,6 +109,18 @@ async function buildLongTermPlanRequest(
         เหตุผลที่บรรจุไว้ในแผน: buildReasonBlocks(items),
       },
     }),
+    facts: {
+      ชื่อแผน: codedFact([row.fromYear, row.toYear, row.edition], which),
+      ยุทธศาสตร์: row.strategy,
+      เรื่องที่จะตรวจสอบ: items.map((item) => ({
+        id: item.id,
+        เรื่อง: item.what,
+        หน่วยรับตรวจ: item.agencyName,
+        ประเภท: codedFact(item.kind, translator('th')(`audit.kind.${item.kind}`)),
+        ปีที่ตรวจ: parseLongTermItemYears(item).join(' '),
+      })),
+      เหตุผลที่บรรจุไว้ในแผน: items.flatMap(({id, what, why}) => (why ? {id, เรื่อง: what, เหตุผล: why} : [])),
+    },
     names: usedNames,
   }
 }

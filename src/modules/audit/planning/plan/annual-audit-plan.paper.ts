@@ -8,6 +8,7 @@ import {
   type ApprovalRequest,
   assessDutyWaiverConflictOfInterest,
   assessPlanApprovalConflictOfInterest,
+  codedFact,
   createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
@@ -27,6 +28,7 @@ import {loadAuditorNames, loadAuditUnitNames} from '../auditor/auditor.store.ts'
 import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
 import {formatRiskScore, formatUnscoredAreasWarning} from '../risk/risk-assessment.ts'
 import {applyAnnualPlanDecision, submitAnnualPlanForApproval} from './annual-audit-plan.actions.ts'
+import {listPlanBasisFacts, listPlanRowFacts} from './annual-audit-plan.facts.ts'
 import {annualAuditPlans, listAnnualPlanEditions, planById} from './annual-audit-plan.store.ts'
 import {annualPlanApprovalKindName, calculatePlanCapacity, planPath} from './annual-audit-plan.ts'
 import {
@@ -105,10 +107,7 @@ export const annualPlanApprovalKind: ApprovalKind = {
 /** Official documents are always in Thai, whatever the user's language. */
 const t = translator('th')
 
-/**
- * The key of a flag on an approval request, set if the submitted memorandum had a row about areas without a risk score.
- * When the memorandum is regenerated, the row is printed only if the flag is set, so the text stays as submitted.
- */
+/** The key under which an approval request stores the warning about areas without a risk score, as it was submitted. */
 const gapKey = 'unscored'
 
 /**
@@ -184,6 +183,8 @@ async function buildPlanRequest(
   const unfinished = frozen ? [] : await listUnfinishedForPlan(db, plan)
   say(contraryKey, pluckIds(unfinished.filter(findContradictingStepDate)).join())
   const undecided = say(undecidedKey, isCopy || edition.earlierOn ? '' : undecidedText(unfinished))
+  const counted = await withCurrentAuditorCount(db, plan, edition)
+  const {blocks, facts} = await buildPlanDetails(db, plan, counted, items, {say, isCopy})
   return {
     unitId: plan.unitId,
     unitName,
@@ -196,33 +197,26 @@ async function buildPlanRequest(
       required: {
         ปีงบประมาณ: String(year),
         ฉบับแก้ไข: more.trim(),
-        รายละเอียดของแผน: await buildPlanBlocks(db, plan, await withCurrentAuditorCount(db, plan, edition), items, {
-          say,
-          isCopy,
-          tellsGap: !frozen || gapKey in frozen,
-        }),
+        รายละเอียดของแผน: blocks,
         งานค้างของปีก่อน: undecided ? [headingBlock('งานของปีก่อนที่ยังไม่ได้ยกมาหรือยกเลิก'), textBlock(undecided)] : [],
       },
       optional: {หน่วยตรวจสอบ: unitName, ที่มาของแผน: source},
     }),
+    facts: {...facts, ฉบับแก้ไข: codedFact(edition.number, more.trim()), ที่มาของแผน: undefined},
     names: usedNames,
   }
 }
 
-async function buildPlanBlocks(
+async function buildPlanDetails(
   db: Reader,
   plan: AnnualAuditPlanTable,
   edition: PlanEditionTable,
   items: PlanItemRow[],
-  {
-    say,
-    isCopy,
-    tellsGap,
-  }: {say: ReturnType<typeof createSubmittedNameLookup>['say']; isCopy: boolean; tellsGap: boolean},
-): Promise<DocumentBlock[]> {
+  {say, isCopy}: {say: ReturnType<typeof createSubmittedNameLookup>['say']; isCopy: boolean},
+) {
   const {unitId, fiscalYear: year} = plan
   const assessment = await findRiskAssessment(db, unitId, year)
-  const gap = tellsGap && formatUnscoredAreasWarning(assessment, t)
+  const gap = say(gapKey, formatUnscoredAreasWarning(assessment, t) || '')
   const basis = await loadPlanningBasis(db, unitId, year)
   const {days} = countFiscalYearWorkingDays(year, await holidayCalendar(db))
   const capacity = calculatePlanCapacity(edition, items, days)
@@ -233,9 +227,13 @@ async function buildPlanBlocks(
   for (const {id, name, lastDay} of leavers.filter((each) => each.items.length > 0))
     called.set(id, lastDay < fiscalYearStart(year) ? `ผู้มาดำรงตำแหน่งแทน${name}` : `${name} หรือผู้มาดำรงตำแหน่งแทน`)
   const names = new Map(people.map((id) => [id, say(id, called.get(id) ?? '')]))
-  const left = await listOmittedHighRisks(db, edition.id, {unitId, year, highFrom: basis.highFrom})
-  const dropped = await listDroppedAudits(db, edition.id)
-  return [
+  const withName = <Row extends {agencyId: string; agencyName: string}>(row: Row) => ({
+    ...row,
+    agencyName: say(row.agencyId, row.agencyName),
+  })
+  const left = (await listOmittedHighRisks(db, edition.id, {unitId, year, highFrom: basis.highFrom})).map(withName)
+  const dropped = (await listDroppedAudits(db, edition.id)).map(withName)
+  const blocks: DocumentBlock[] = [
     ...(edition.changeReason ? [headingBlock('เหตุผลที่แก้ไขแผน'), textBlock(edition.changeReason)] : []),
     ...(edition.foundation ? [headingBlock('หลักการและเหตุผล'), textBlock(edition.foundation)] : []),
     headingBlock('ฐานของแผน'),
@@ -247,7 +245,7 @@ async function buildPlanBlocks(
           label: 'ประเมินความเสี่ยงเมื่อ',
           value: assessment?.completedOn ? formatDay(assessment.completedOn, 'th', 'long') : 'ยังไม่ได้สรุปผล',
         },
-        ...(gap ? [{label: 'การประเมินยังไม่ครบ', value: say(gapKey, gap)}] : []),
+        ...(gap ? [{label: 'การประเมินยังไม่ครบ', value: gap}] : []),
         {label: 'แผนระยะยาวที่อ้างอิง', value: edition.longTermPlanId ? 'มี' : 'ไม่มี'},
         {label: 'ผู้ตรวจสอบภายใน', value: `${edition.auditors} คน`},
         {label: 'คนวันที่มี', value: `${capacity.available}`},
@@ -259,9 +257,14 @@ async function buildPlanBlocks(
     headingBlock('รายการตรวจสอบ'),
     itemTable(items),
     ...buildItemDetailBlocks(items, names),
-    ...dropBlocks(dropped.map((each) => ({...each, agencyName: say(each.agencyId, each.agencyName)}))),
-    ...omissionBlocks(left.map((each) => ({...each, agencyName: say(each.agencyId, each.agencyName)}))),
+    ...dropBlocks(dropped),
+    ...omissionBlocks(left),
   ]
+  const facts = {
+    ...listPlanBasisFacts(edition, assessment?.completedOn ?? null, capacity),
+    ...listPlanRowFacts({items, dropped, left}, names),
+  }
+  return {blocks, facts}
 }
 
 const earlierRow = ({earlierOn, earlierBy, earlierLetter}: PlanEditionTable) =>

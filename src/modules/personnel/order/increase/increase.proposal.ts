@@ -8,6 +8,7 @@ import {
   documentCell,
   headingBlock,
   numericCell,
+  type RequestFacts,
 } from '#services/approvals'
 import {blockToPlainLines, buildBodyFromStandardWording} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
@@ -39,6 +40,7 @@ async function readOrder(db: Reader, order: OrderTable, formatName: FormatName) 
   )
   const people = lines.map((line) => ({
     ...(parseIncreaseFigures(line) as SalaryIncreaseFigures),
+    id: line.id,
     name: formatName(line.officialId, names.get(line.officialId) ?? ''),
     salary: line.toSalary,
   }))
@@ -109,6 +111,31 @@ function budgetOf(orders: OrderWithPeople[]): string {
  */
 export const payRestrictedMemoHeadings = ['ข้อเท็จจริง', 'วงเงิน'] as const
 
+const listFacts = (orders: OrderWithPeople[]): RequestFacts => ({
+  เรื่อง: undefined,
+  การกลั่นกรอง: orders.at(-1)?.screening ?? null,
+  ข้อควรตรวจสอบ: distinct(orders.map(({warnings}) => warnings)),
+  คำสั่ง: orders.map(({id, subject, budget, used, funding, arrearsUntil}) => ({
+    id,
+    เรื่อง: subject,
+    วงเงิน: formatBaht(budget),
+    ใช้เงิน: formatBaht(used),
+    ที่มาของเงิน: (used > budget && funding) || null,
+    ตกเบิกถึงวันที่: arrearsUntil ? formatDay(arrearsUntil, 'th', 'long') : null,
+  })),
+  บัญชีรายชื่อ: orders.flatMap(({people}) =>
+    people.map(({id, name, salary, raised, specialPay, remark, arrears}) => ({
+      id,
+      ชื่อ: name,
+      เลื่อน: formatBaht(raised),
+      อัตราใหม่: salary === null ? null : formatBaht(salary),
+      ค่าตอบแทนพิเศษ: salary === null ? formatBaht(specialPay) : null,
+      หมายเหตุ: remark ?? null,
+      ตกเบิก: arrears ? formatBaht(sumMonthlyAmounts(arrears)) : null,
+    })),
+  ),
+})
+
 const defaultWording = `
   ขอเสนอคำสั่ง{จังหวัด} เรื่อง {เรื่อง} เพื่อโปรดพิจารณา ดังนี้
   {ข้อเท็จจริง}
@@ -155,5 +182,10 @@ export async function buildSalaryOrdersApprovalMemo(db: Reader, folder: readonly
     optional: {จังหวัด: first.issuer, เรื่อง: subject},
     otherFacts: annexes.flatMap(blockToPlainLines),
   })
-  return {title: `ขออนุมัติออกคำสั่ง ${subject}`, ...body, annexes}
+  return {
+    title: `ขออนุมัติออกคำสั่ง ${subject}`,
+    ...body,
+    annexes,
+    facts: {...listFacts(orders), รอบวันที่: days, ข้อกฎหมาย: cites},
+  }
 }

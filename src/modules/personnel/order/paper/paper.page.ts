@@ -2,7 +2,7 @@
 
 import {type Caller, can, type Deps, inBatches, type Reader, translator, yieldToEventLoop} from '#core'
 import {notFound, readJson} from '#lib'
-import {listRecordDecisions} from '#services/approvals'
+import {buildBodyAsSubmitted, freezeShippedWording, listRecordDecisions} from '#services/approvals'
 import {
   applyWording,
   type BuiltDocument,
@@ -118,7 +118,13 @@ export async function findSubmittedOrderRequest(db: Reader, {id, folderId, state
     state === 'draft' || state === 'discarded' ? [] : await listRecordDecisions(db, 'Order', folderId ?? id)
   if (!request) return null
   const names = readJson(request.names ?? '{}')
-  return {id: request.id, isLegacy: !('orderText' in names), orderText: names.orderText, warnings: names.warnings ?? ''}
+  return {
+    id: request.id,
+    isLegacy: !('orderText' in names),
+    orderText: names.orderText,
+    warnings: names.warnings ?? '',
+    names,
+  }
 }
 
 export const orderDocumentTemplate: DocumentTemplate = {
@@ -198,18 +204,17 @@ export async function buildOrderSigningCopies(db: Reader, id: string, signature:
 
 /**
  * Returns the order's paragraphs as shown to an approver who signs on screen. A salary round's order returns them only
- * if it has custom wording or a preamble.
+ * if it has custom wording or a preamble. `names` stores the order's shipped wording with the request.
  */
-export async function loadSubmittedOrderText(db: Reader, order: OrderTable): Promise<string[]> {
-  if (order.state !== 'proposed') return []
+export async function loadSubmittedOrderText(db: Reader, order: OrderTable) {
+  if (order.state !== 'proposed') return {paragraphs: [], names: {}}
   const content = await readContent(db, order)
   const {document, wording} = buildPrintedOrderBody(order, {...content, people: markHiredEmployees(content.people)})
   const reworded = await loadBodyWithCustomWording(db, wording, order.id)
-  if (order.salaryRoundId && !reworded && !order.preamble) return []
-  return redactModelPassages(
-    documentBodyToParagraphs(reworded ?? document),
-    (passage) => passage !== salaryTotalsRedactionKey,
-  )
+  const names = freezeShippedWording(wording)
+  if (order.salaryRoundId && !reworded && !order.preamble) return {paragraphs: [], names}
+  const paragraphs = documentBodyToParagraphs(reworded ?? document)
+  return {paragraphs: redactModelPassages(paragraphs, (passage) => passage !== salaryTotalsRedactionKey), names}
 }
 
 /**
@@ -287,7 +292,10 @@ async function drawOrder(db: Reader, order: OrderTable, drawing: RenderOptions =
     return {model, named}
   }
   const people = markHiredEmployees(content.people, request?.orderText)
-  const {document, wording} = buildPrintedOrderBody(order, {...content, people}, request?.orderText)
+  const {document, wording} = buildBodyAsSubmitted(
+    buildPrintedOrderBody(order, {...content, people}, request?.orderText),
+    request?.names,
+  )
   const frame = buildOrderHeadAndSignature(
     order,
     content.cancelled?.map(buildCancelledAnnexRow) ?? people.map(buildPrintedAnnexRow),

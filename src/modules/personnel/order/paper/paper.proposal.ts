@@ -5,9 +5,11 @@ import {forbidden} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
+  codedFact,
   createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
+  type FactRow,
   headingBlock,
   linesToBlocks,
   numericCell,
@@ -24,17 +26,18 @@ import {orderShowsRestrictedPay, redactPayInOrderMemo} from '../hidden-pay.ts'
 import {buildSalaryOrdersApprovalMemo} from '../increase/increase.proposal.ts'
 import {isZeroIncreaseLine, parseIncreaseFigures} from '../increase/increase.ts'
 import {formatOrderLineWarning, listOrderLineWarnings} from '../line/line.warnings.ts'
+import {readSubmittedOrderLineTerms} from '../line-terms.ts'
 import {orderNumbering} from '../numbering.ts'
 import {listOrderLines, officialsByIds, orderById} from '../order.store.ts'
 import {formatOrderNumber, isCrossProvinceMove, orderPath} from '../order.ts'
 import {listOutdatedOrderReasons, recordOrderDecision, reopenOrder, resubmitOrder} from '../proposal.actions.ts'
 import {findReinstatementIds, formatOrderKind, isHiringLine} from '../reinstatement.ts'
-import {formatRenewalContractNumber} from '../renewal/renewal.ts'
+import {formatRenewalContractNumber, parseRenewalDetails} from '../renewal/renewal.ts'
 import {loadOrderInterestedParties} from '../signer.actions.ts'
 import {correctOrderSigner} from '../signer-correction.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {loadValuesBeforeOrder} from '../values-before.store.ts'
-import {buildLegacyOrderMemo, buildOrderMemoBody, buildPreMemorandumOrderRequest} from './paper.memo.ts'
+import {buildOrderMemoBody} from './paper.memo.ts'
 import {
   buildOrderSigningCopies,
   findSubmittedOrderRequest,
@@ -117,28 +120,22 @@ async function summariseWarnings(db: Reader, id: string, t: Translate): Promise<
 }
 
 type FrozenNames = ApprovalRequest['names']
-type FreezeText = ReturnType<typeof createSubmittedNameLookup>['say']
-
-const isEditable = (frozen: FrozenNames): boolean => frozen === undefined || 'orderText' in frozen
 
 /**
  * Builds the text of the orders for an approver who signs on screen. The text contains people's names, which can
  * change, so it is saved in the approval request's snapshot (`names`).
  */
-async function attachedText(
-  db: Reader,
-  folder: OrderTable[],
-  frozen: FrozenNames,
-  say: FreezeText,
-): Promise<DocumentBlock[]> {
-  if (!isEditable(frozen)) return []
+async function loadAttachedText(db: Reader, folder: OrderTable[], frozen: FrozenNames) {
   const texts: string[] = []
+  const shipped: Record<string, string> = {}
   for (const order of frozen ? [] : folder) {
-    const own = await loadSubmittedOrderText(db, order)
-    if (own.length > 0) texts.push(`เรื่อง ${order.subject}`, ...own)
+    const {paragraphs, names} = await loadSubmittedOrderText(db, order)
+    if (paragraphs.length > 0) texts.push(`เรื่อง ${order.subject}`, ...paragraphs)
+    Object.assign(shipped, names)
   }
-  const blocks = linesToBlocks(say('orderText', texts.join('\n')))
-  return blocks.length > 0 ? [headingBlock('ข้อความในคำสั่ง'), ...blocks] : []
+  const orderText = frozen?.orderText ?? texts.join('\n')
+  const blocks = linesToBlocks(orderText)
+  return {blocks: blocks.length > 0 ? [headingBlock('ข้อความในคำสั่ง'), ...blocks] : [], names: {...shipped, orderText}}
 }
 
 async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
@@ -159,50 +156,31 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     t('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: formatOrderLineWarning(each, t)}),
   )
   // `say` saves the warnings with the approval request, because they depend on other personnel files that can change.
-  // Requests submitted in earlier releases saved neither warnings nor previous salaries, so they are shown without
-  // both. Such a request can still be signed, unless a warning now applies.
   const warnings = linesToBlocks(say('warnings', warningsNow.join('\n')))
-  const showsOldPay = frozen === undefined || 'warnings' in frozen
-  // The word for an employee's pay is saved with the request. Requests of earlier releases have none, and say 'salary'.
-  const files = frozen ? null : await officialsByIds(db, ids)
+  const files = await officialsByIds(db, ids)
   function payWordOf(officialId: string): string {
-    const key = `pay:${officialId}`
-    const file = files?.get(officialId)
-    const word = frozen?.[key] ?? (file ? payWord(file) : salaryWord)
-    return word === salaryWord ? word : say(key, word)
+    const file = files.get(officialId)
+    return file ? payWord(file) : salaryWord
   }
   const oldPay = ({officialId, toSalary}: OrderLineTable) =>
-    showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary, payWordOf(officialId)) : ''
-  // Which order entries reinstate a former official is decided once, at submission, and saved with the approval
-  // request. Deciding it again could reword a first appointment as a reinstatement, and a request whose text has
-  // changed cannot be signed.
-  const reinstatements = frozen
-    ? (frozen.reinstatements ?? '')
-    : [...(await findReinstatementIds(db, [order]))].join(' ')
-  if (reinstatements !== '') say('reinstatements', reinstatements)
-  const isMove = isEditable(frozen) && lines.some(({action}) => isCrossProvinceMove(action))
+    toSalary === null ? '' : oldPayText(salaries.get(officialId)?.salary, payWordOf(officialId))
+  const reinstatements = await findReinstatementIds(db, [order])
+  const isMove = lines.some(({action}) => isCrossProvinceMove(action))
   const moveText = (some: OrderLineTable[]) =>
     `${[...new Set(some.map(getThaiMoveVerb))].join('และ')}${some[0]?.action === 'move-in' ? 'เข้าจังหวัด' : 'ออกจากจังหวัด'}`
-  // Requests of earlier releases call the hiring of government employees an instatement, and keep that text.
-  const isHire = (line: OrderLineTable) => isHiringLine(line, files?.get(line.officialId))
-  const hiring = (frozen ? 'hiring' in frozen : lines.length > 0 && lines.every(isHire)) && say('hiring', hiringSubject)
-  const kind = hiring || (isMove ? moveText(lines) : formatOrderKind(order.kind, reinstatements.includes(id), t))
-  const notRaised =
-    (frozen ? 'notRaised' in frozen : lines.some(isZeroIncreaseLine)) && say('notRaised', t('order.notRaised'))
+  const isHire = (line: OrderLineTable) => isHiringLine(line, files.get(line.officialId))
+  const hiring = lines.length > 0 && lines.every(isHire) && hiringSubject
+  const kind = hiring || (isMove ? moveText(lines) : formatOrderKind(order.kind, reinstatements.has(id), t))
   function actionOf(line: OrderLineTable): string {
-    if (notRaised && isZeroIncreaseLine(line)) return notRaised
-    // Print no action label for a salary change, because the amount is already labelled 'salary'. Requests submitted by
-    // older releases printed the word twice, and keep doing so.
-    if (line.action === 'salary' && (frozen === undefined || 'salaryVerb' in frozen)) return say('salaryVerb', '')
-    return hiring || formatOrderKind(line.action, reinstatements.includes(line.id), t)
+    if (isZeroIncreaseLine(line)) return t('order.notRaised')
+    // Print no action label for a salary change, because the amount is already labelled 'salary'.
+    if (line.action === 'salary') return ''
+    return hiring || formatOrderKind(line.action, reinstatements.has(line.id), t)
   }
-  // Print a dash as a new recruit's former position, because their personnel file already shows the new one. Older
-  // approval requests printed the new position there, and keep that text.
-  const isRecruit = (line: OrderLineTable) => line.action === 'instate' && !reinstatements.includes(line.id)
+  // Print a dash as a new recruit's former position, because their personnel file already shows the new one.
+  const isRecruit = (line: OrderLineTable) => line.action === 'instate' && !reinstatements.has(line.id)
   const formerPost = (line: OrderLineTable) =>
-    isRecruit(line) && (frozen === undefined || 'noFormerPost' in frozen)
-      ? say('noFormerPost', '-')
-      : joinOrderPhrases(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))
+    isRecruit(line) ? '-' : joinOrderPhrases(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))
   const table: DocumentBlock = {
     kind: 'table',
     head: [numericCell('ที่'), documentCell('ชื่อ'), documentCell('เดิม'), documentCell('ใหม่')],
@@ -220,30 +198,57 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     ]),
   }
   const warned = warnings.length === 0 ? [] : [headingBlock(t('order.warningsHeading')), ...warnings]
-  const title = `ขออนุมัติออกคำสั่ง ${order.subject}`
-  const head = {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, names: usedNames}
-  // Render a request from an earlier release in its original format, because it can be signed only while its text is
-  // unchanged.
-  if (frozen && !('undone' in frozen))
-    return {...head, document: buildPreMemorandumOrderRequest(order, [...warned, table])}
-  const facts = {kind, table, count: lines.length, warned, undone: say('undone', await citeOriginalOrder(db, order))}
-  if (!isEditable(frozen)) return {...head, document: buildLegacyOrderMemo(order, facts)}
-  const {document, wording} = buildOrderMemoBody(order, lines, facts)
-  return {...head, wording, document: {...document, attached: await attachedText(db, [order], frozen, say)}}
+  function toLineFacts(line: OrderLineTable): FactRow {
+    const old = oldOf(line)
+    const hasFormerPost = !isRecruit(line) && line.action !== 'move-in'
+    const oldSalary = line.toSalary === null ? null : salaries.get(line.officialId)?.salary
+    return {
+      id: line.id,
+      ชื่อ: nameOf(line.officialId),
+      ...(hasFormerPost && {
+        ตำแหน่งเดิม: formatPositionName(old),
+        เลขที่ตำแหน่งเดิม: old.positionNumber ?? null,
+        สังกัดเดิม: unitOf(old.unitId ?? null),
+        เงินเดือนเดิม: typeof oldSalary === 'number' ? formatBaht(oldSalary) : null,
+      }),
+      ...listChangeFacts(line, old, unitOf(line.toUnitId)),
+    }
+  }
+  const undone = await citeOriginalOrder(db, order)
+  const {document, wording} = buildOrderMemoBody(order, lines, {kind, table, count: lines.length, warned, undone})
+  const attached = await loadAttachedText(db, [order], frozen)
+  return {
+    unitId: order.unitId,
+    unitName: unitOf(order.unitId),
+    title: `ขออนุมัติออกคำสั่ง ${order.subject}`,
+    amount: null,
+    wording,
+    document: {...document, attached: attached.blocks},
+    facts: {
+      ชื่อคำสั่ง: order.subject,
+      เรื่อง: undefined,
+      เหตุที่ออกคำสั่ง: order.preamble,
+      การดำเนินการ: codedFact([order.kind, order.correctsOrderId], undone || kind),
+      มติที่อ้าง: order.resolutionCited,
+      อำนาจที่อ้าง: order.cites,
+      บัญชีรายชื่อ: lines.map(toLineFacts),
+    },
+    names: {...usedNames, ...attached.names},
+  }
 }
 
 async function drawFolder(db: Reader, order: OrderTable, frozen: ApprovalRequest['names']): Promise<ApprovalRequest> {
   const {say, usedNames} = createSubmittedNameLookup(frozen)
   const folder = await listOrdersSharingApproval(db, order)
   const {annexes, ...memo} = await buildSalaryOrdersApprovalMemo(db, folder, say)
-  const attached = [...(await attachedText(db, folder, frozen, say)), ...annexes]
+  const attached = await loadAttachedText(db, folder, frozen)
   return {
     ...memo,
-    document: {...memo.document, attached},
+    document: {...memo.document, attached: [...attached.blocks, ...annexes]},
     unitId: order.unitId,
     unitName: order.issuer,
     amount: null,
-    names: usedNames,
+    names: {...usedNames, ...attached.names},
   }
 }
 
@@ -278,4 +283,24 @@ function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: st
     specialPay ? t('order.changeOf.specialPay', {specialPay}) : '',
     untilOn === null ? '' : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`,
   )
+}
+
+/** Lists what a line of a personnel order changes for the official, as facts of the approval request. */
+function listChangeFacts(line: OrderLineTable, old: Partial<PostingColumns>, unit: string) {
+  const {action, toSalary, untilOn} = line
+  const power = parseGrantedAuthority(line)
+  const specialPay = parseIncreaseFigures(line)?.specialPay
+  return {
+    การดำเนินการ: codedFact(action, formatOrderKind(action, false, t)),
+    ตำแหน่งใหม่: formatNewPosition(line, old),
+    เลขที่ตำแหน่งใหม่: line.toPositionNumber,
+    สังกัดใหม่: unit,
+    ส่วนราชการอื่น: line.otherOffice,
+    อำนาจที่มอบ: codedFact(power && [power.office, power.position], describeGrantedAuthority(line, unit, t) ?? ''),
+    เลขที่สัญญา: parseRenewalDetails(line)?.contractNumber ?? null,
+    เงินเดือนใหม่: toSalary === null ? null : formatBaht(toSalary),
+    ค่าตอบแทนพิเศษ: specialPay ? formatBaht(specialPay) : null,
+    ถึงวันที่: untilOn && formatDay(untilOn, 'th', 'long'),
+    เงื่อนไข: readSubmittedOrderLineTerms(line).conditions ?? null,
+  }
 }

@@ -23,13 +23,12 @@ import {findingEditionPath, lacksLetterNumber, parseFindingEditionContent} from 
  * Loads an amendment or withdrawal with its finding, and the Thai phrases by which documents refer to them. Makes no
  * permission check.
  */
-export async function loadEditionForDocument(db: Reader, id: string, {quotesTitle = false} = {}) {
+export async function loadEditionForDocument(db: Reader, id: string) {
   const edition = await findingEditionById(db, id)
   const finding = edition && (await findingById(db, edition.findingId))
   if (!edition || !finding) return null
   const act = `${edition.kind === 'amendment' ? 'แก้ไขเพิ่มเติม' : 'ถอน'}ข้อตรวจพบที่ ${finding.number}`
-  const title = finding.engagementTitle ?? ''
-  const work = quotesTitle ? `ตรวจสอบเรื่อง “${title}”` : formatAuditWorkPhrase(title)
+  const work = formatAuditWorkPhrase(finding.engagementTitle ?? '')
   const about = `ข้อตรวจพบที่ ${finding.number} “${parseFindingEditionContent(edition).was.title}” จากการ${work}`
   return {edition, finding, act, about}
 }

@@ -5,6 +5,7 @@ import {
   type ApprovalKind,
   assessDutyWaiverConflictOfInterest,
   buildLabelledDocumentBlocks,
+  codedFact,
   createSubmittedNameLookup,
   type DocumentBlock,
   headingBlock,
@@ -21,7 +22,7 @@ import type {FindingEditionTable} from '../tables.ts'
 import {applyFindingEditionOutcome, recordEditionLetterNumber, submitFindingEdition} from './edition.actions.ts'
 import {findingEditionLetter, loadEditionForDocument} from './edition.letter.ts'
 import {findingEditionById} from './edition.store.ts'
-import {buildFindingEditionPrintBlocks} from './edition.text.ts'
+import {buildFindingEditionPrintBlocks, listAmendmentFacts} from './edition.text.ts'
 import {
   findingEditionPath,
   findingEditionSubject,
@@ -57,13 +58,6 @@ export const archivedEditionLetter: DocumentTemplate = {
     recordEditionLetterNumber(tx, deps, id, {...numbered, reason: null, version: 0}),
 }
 
-/**
- * The key of a flag stored with each new approval request, in its `names` snapshot. The flag means that the
- * engagement's title is printed without quotation marks. Older requests lack it, so their documents are regenerated
- * with quotation marks, as originally submitted.
- */
-const plainTitleKey = 'plainTitle'
-
 const defaultWording = `
   ตามที่ได้รายงาน{ข้อตรวจพบเดิม} ของ{หน่วยรับตรวจ} ซึ่งได้พิจารณาแล้วเมื่อวันที่ {วันที่พิจารณา} นั้น ขอ{การแก้ไขหรือถอน} ดังนี้
   # ข้อตรวจพบตามที่แจ้งไว้
@@ -86,8 +80,7 @@ export const findingEditionApproval: ApprovalKind = {
     return [{subject: 'Finding', id: finding.id}, ...engagement]
   },
   async draw(db, id, names) {
-    const quotesTitle = names ? !(plainTitleKey in names) : false
-    const read = await loadEditionForDocument(db, id, {quotesTitle})
+    const read = await loadEditionForDocument(db, id)
     if (!read) return null
     const {finding, act, about} = read
     // Compare with the finding's current values, because an extension may have changed its due date since the proposal.
@@ -97,16 +90,25 @@ export const findingEditionApproval: ApprovalKind = {
     }
     const {unitId, agencyId, agencyName, engagementId} = finding
     const {say, usedNames} = createSubmittedNameLookup(names)
-    if (!quotesTitle) say(plainTitleKey, '')
     const decidedOn = (await engagementById(db, engagementId ?? ''))?.reportDecidedOn ?? null
     const orders = await listOrdersToAgency(db, {id: engagementId ?? '', agencyId})
-    const {conditionFound, recommendation} = parseFindingEditionContent(edition).was
+    const {title, conditionFound, recommendation} = parseFindingEditionContent(edition).was
     return {
       unitId,
       unitName: (await loadAuditUnitNames(db, [unitId])).get(unitId) ?? '',
       title: `ขอ${act}: ${finding.engagementTitle}`,
       amount: null,
       names: usedNames,
+      facts: {
+        การแก้ไขหรือถอน: codedFact([edition.kind, finding.number], act),
+        ข้อตรวจพบเดิม: title,
+        เรื่องที่ตรวจสอบ: finding.engagementTitle,
+        สภาพที่พบ: conditionFound,
+        ข้อเสนอแนะ: recommendation,
+        เหตุผล: edition.reason,
+        รายการที่แก้ไข: listAmendmentFacts(edition),
+        ข้อสั่งการ: orders.map(({id, what}) => ({id, ข้อความ: what})),
+      },
       ...buildBodyFromStandardWording({
         kind: 'finding-edition-request',
         unitId,

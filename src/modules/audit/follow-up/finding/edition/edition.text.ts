@@ -1,7 +1,14 @@
 // Formats the amendments and withdrawals of findings, for pages and, in Thai, for documents.
 
 import {type Translate, translator} from '#core'
-import {buildLabelledDocumentBlocks, type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
+import {
+  buildLabelledDocumentBlocks,
+  codedFact,
+  type DocumentBlock,
+  type FactRow,
+  headingBlock,
+  textBlock,
+} from '#services/approvals'
 import {formatBaht, formatDay, type Lang, parseTextIntoBlocks} from '#thai'
 import {formatLongDateOrDash} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
@@ -31,6 +38,19 @@ export function describeAmendmentChanges(edition: FindingEditionTable, lang: Lan
       label: t(`finding.field.${part}`),
       before: formatFindingPart(was, part, lang) ?? t('layout.none'),
       after: formatFindingPart({...was, ...changes}, part, lang) ?? t('layout.none'),
+    }))
+}
+
+/** Lists the changed fields of an amendment as facts of its approval request. */
+export function listAmendmentFacts(edition: FindingEditionTable): FactRow[] {
+  const {was, changes} = parseFindingEditionContent(edition)
+  return amendableFindingFields
+    .filter((part) => part in changes)
+    .map((part) => ({
+      id: part,
+      รายการ: codedFact(part, translator('th')(`finding.field.${part}`)),
+      เดิม: formatFindingPart(was, part, 'th'),
+      แก้ไขเป็น: formatFindingPart({...was, ...changes}, part, 'th'),
     }))
 }
 
