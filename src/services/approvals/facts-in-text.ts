@@ -46,6 +46,7 @@ const collectNumbers = (lines: Line[]) => new Set(lines.flatMap(({text}) => list
 
 /** Ignores cell borders, because releases have split typed text into cells in different ways. */
 const joinCells = (text: string): string => text.replace(/[| ]/g, '')
+const joinLines = (lines: Line[]): string => joinCells(lines.map(({text}) => text).join(''))
 
 /**
  * The lines that only today's text has (`added`), the lines that only the stored text has (`removed`), and all of the
@@ -80,14 +81,15 @@ function describeMissingValue(label: string, value: StoredRow['values'][string],
 /** Searches for the values of a row in the lines that name it, because other rows often have the same numbers. */
 function findMissingInRow(table: string, row: StoredRow, comparison: Comparison): Message[] {
   const [first = ''] = Object.values(row.values)
-  if (describeMissingValue(table, first, comparison).length > 0)
-    return [describeRow('decision.difference.inRecords', table, row)]
   const name = removeSpacing(factText(first))
+  const isKnown = comparison.storedText.includes(joinCells(name))
+  if (!isKnown && describeMissingValue(table, first, comparison).length > 0)
+    return [describeRow('decision.difference.inRecords', table, row)]
   const ofRow = (lines: Line[]) => lines.filter(({text}) => text.includes(name))
   const own = {...comparison, added: ofRow(comparison.added), removed: ofRow(comparison.removed)}
-  return Object.entries(row.values).flatMap(([label, value]) =>
-    describeMissingValue(`${nameRow(row)} · ${label}`, value, own),
-  )
+  return Object.entries(row.values)
+    .slice(1)
+    .flatMap(([label, value]) => describeMissingValue(`${nameRow(row)} · ${label}`, value, own))
 }
 
 /** Groups the rows of all tables by their column headings. */
@@ -99,16 +101,15 @@ const groupRows = ({blocks, attached = []}: DocumentBody) =>
     ({head}) => JSON.stringify(head),
   )
 
-/** Quotes the stored rows that are gone from a table which has become shorter. Row numbers are ignored. */
-function findRemovedRows(stored: DocumentBody, today: DocumentBody): Message[] {
+/** Quotes the stored rows that are gone from a table which has become shorter, and have not moved to another table. */
+function findRemovedRows(stored: DocumentBody, today: DocumentBody, todayText: string): Message[] {
   const tables = groupRows(today)
-  const toKey = ({texts}: {texts: string[]}) => removeSpacing(texts.join('|').replace(/^\d+\|/, ''))
+  const isGone = (text: string) => !/^\d+$/.test(text) && !todayText.includes(joinCells(removeSpacing(text)))
   return [...groupRows(stored)].flatMap(([head, rows]) => {
     const now = tables.get(head)
     if (!now || now.length >= rows.length) return []
-    const kept = new Set(now.map(toKey))
     return rows
-      .filter((row) => !kept.has(toKey(row)))
+      .filter(({texts}) => texts.some(isGone))
       .map(({texts}) => ({key: 'decision.difference.onPaper', values: {text: texts.filter(Boolean).join(' · ')}}))
   })
 }
@@ -119,11 +120,11 @@ export function compareFactsWithText(stored: TitledDocument, today: TitledDocume
   const comparison = {
     added: subtractLines(after, before),
     removed: subtractLines(before, after),
-    storedText: joinCells(before.map(({text}) => text).join('')),
+    storedText: joinLines(before),
     storedLabels: new Set(before.flatMap(({cells}) => cells.map(({label}) => label))),
   }
   return [
-    ...findRemovedRows(stored, today),
+    ...findRemovedRows(stored, today, joinLines(after)),
     ...Object.entries(facts).flatMap(([label, fact]) =>
       Array.isArray(fact)
         ? fact.flatMap((row) => findMissingInRow(label, row, comparison))

@@ -61,7 +61,7 @@ export function describeChangedFact(label: string, was: string, is: string): Mes
   const [before, after] = [new Set(was.split('\n')), new Set(is.split('\n'))]
   const [removed, added] = [before.difference(after), after.difference(before)]
   const quote = (lines: Set<string>, whole: string) =>
-    (removed.size + added.size > 0 ? [...lines].join(' ') : whole).trim() || '–'
+    (removed.size + added.size > 0 ? [...lines].join(' ') : whole).replace(/\s+/g, ' ').trim() || '–'
   return {key: 'decision.difference.changed', values: {label, was: quote(removed, was), is: quote(added, is)}}
 }
 

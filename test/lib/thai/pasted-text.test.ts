@@ -1,7 +1,6 @@
 import test from 'ava'
 import * as fc from 'fast-check'
-import {hasEquivalentText} from '#services/approvals/decision.ts'
-import {findLinesMissingFromDocument} from '#services/approvals/differences.ts'
+import {compareFactsWithText} from '#services/approvals/facts-in-text.ts'
 import type {DocumentBlock} from '#services/documents'
 import {
   buildNormalisedSearchText,
@@ -103,20 +102,14 @@ test('a row whose columns are ambiguous stays plain text', (t) => {
 })
 
 test('an approval request stored with a misaligned table is not reported as changed merely because the table’s columns are now parsed correctly', (t) => {
-  const request = (blocks: DocumentBlock[]) => ({title: '', amount: null, document: {opening: '', blocks, closing: ''}})
+  const body = (blocks: DocumentBlock[]) => ({opening: '', blocks, closing: ''})
   const cells = (row: string) => row.split('|').map((text) => ({text, number: false}))
-  const frozen = request([
+  const stored = body([
     {kind: 'table', head: cells('รายการ||งบประมาณ|เบิกจ่าย'), rows: [cells('ค่าวิทยากร|80,000|45,000|')]},
   ])
-  const typed = (text: string) => request(parseTextIntoBlocks(text))
-  t.deepEqual(findLinesMissingFromDocument(frozen.document, parseTextIntoBlocks(aligned)), [])
-  t.is(findLinesMissingFromDocument(frozen.document, parseTextIntoBlocks(aligned.replace('45', '46'))).length, 1)
-  t.true(hasEquivalentText(frozen, typed(aligned)))
-  t.true(hasEquivalentText(request([{kind: 'text', text: 'ก 5'}]), typed('\tก\t\t5')))
-  const lines = request(['รายการ รับ จ่าย', 'ก 100', 'ข 50'].map((text) => ({kind: 'text', text})))
-  t.true(hasEquivalentText(lines, typed('รายการ\tรับ\tจ่าย\nก\t100\nข\t\t50')))
-  t.false(hasEquivalentText(frozen, typed(aligned.replace('45', '46'))))
-  t.false(hasEquivalentText(typed('ก\tรับ\tจ่าย\nข\t5\t'), typed('ก\tรับ\tจ่าย\nข\t\t5')))
+  const compare = (text: string) => compareFactsWithText(stored, body(parseTextIntoBlocks(text)), {ขอบเขต: text})
+  t.deepEqual(compare(aligned), [])
+  t.is(compare(aligned.replace('45', '46')).length, 1)
 })
 
 test('in a pasted table whose rows lack trailing tabs, each amount stays in the column of its heading', (t) => {

@@ -53,7 +53,7 @@ test('an approval request whose record has since changed cannot be approved on s
   await change(paper)
   const refused = await signRequestOnScreen(office, governor, paper, approve)
   t.is(refused.status, 409)
-  t.regex(refused.text, /ในเอกสาร: ขออนุมัติจัดซื้อ.*ข้อมูลปัจจุบัน: ขอซื้อรถสองคัน/s)
+  t.regex(refused.text, /คำขอ: ขออนุมัติจัดซื้อ → ขอซื้อรถสองคัน/)
   t.regex((await clerk.client.get(`${paper}/print`)).text, /อย่าเพิ่งเสนอลงนาม/)
   t.like((await readApprovalPage(await staff('front-office', 'หน้าห้อง'), paper)).differences, {items: [], update: null})
   t.is((await governor.client.post(`${paper}/update`)).status, 403)

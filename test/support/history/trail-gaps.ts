@@ -31,7 +31,7 @@ const camel = (name: string) => camelNames.getOrInsertComputed(name, camelCase)
  * flattened too.
  */
 function partsOf(value: unknown): string[] {
-  if (typeof value === 'string' && /^[[{"]/.test(value)) return partsOf(JSON.parse(value))
+  if (typeof value === 'string' && /^([["]|\{["}])/.test(value)) return partsOf(JSON.parse(value))
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(partsOf) : [String(value)]
 }
 
