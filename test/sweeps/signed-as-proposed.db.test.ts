@@ -70,7 +70,7 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
       office: chief.client,
       signer: governor.client,
       change,
-      shows: new RegExp(`คนวันที่มี\\D+${Number(days) - 2}`),
+      shows: new RegExp(`คนวันที่มี\\D+(${days} → )?${Number(days) - 2}`),
     }
   },
   async 'an audit report after another conclusion'(t) {

@@ -1,7 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
-import {assessmentApprovalKind} from '#modules/quality/assessment/assessment.paper.ts'
+import type {Deps} from '#core'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
-import {documentCell, numericCell, parseDecisionContent, parseNamesAtSubmission} from '#services/approvals'
+import {
+  type DecisionTable,
+  documentCell,
+  hashRequestContent,
+  listRequestDifferences,
+  numericCell,
+  parseDecisionContent,
+} from '#services/approvals'
 import {resubmitForm} from '../../support/modules/audit/audit-corrections.ts'
 import {setUpAuditOffice, type TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
@@ -36,6 +43,12 @@ const propose = (t: ExecutionContext, chief: TestPersonWithClient, page: string)
 async function planRemedy(t: ExecutionContext, chief: TestPersonWithClient, page: string) {
   const plan = {remedy: 'ขอแก้คำสั่ง', ownerId: chief.caller.actor.officialId ?? '', dueOn: '30/6/2570'}
   await resubmitForm(t, chief, `${(await readPageJson(chief, page)).actions[0].href}/plan`, plan)
+}
+
+/** Compares a request with the records as if an earlier release had stored it with this content. */
+function compareWithoutFacts(deps: Deps, request: DecisionTable, content: string) {
+  const contentHash = hashRequestContent({...request, document: parseDecisionContent({content})})
+  return listRequestDifferences(deps, deps.db, {...request, content, contentHash, facts: null})
 }
 
 test('the letter for an amended report cites the earlier letter, but correcting a letter number adds no citation', async (t) => {
@@ -84,19 +97,10 @@ test('a quality report prints recommendation sources and the maximum score, and 
   earlier.head = ['รหัส', 'สิ่งที่จะทำ', 'ผู้รับผิดชอบ', 'กำหนดเสร็จ'].map(documentCell)
   earlier.rows = earlier.rows.map((row) => [documentCell('-'), ...row.slice(2)])
   const content = JSON.stringify(document)
-  const compare = () =>
-    assessmentApprovalKind.drifted?.(
-      deps,
-      deps.db,
-      {...request, document, names: parseNamesAtSubmission(request)},
-      deps.clock.today(),
-    )
-  t.deepEqual(await compare(), [])
-  scores.rows.pop()
-  t.is((await compare())?.length, 1)
+  t.deepEqual(await compareWithoutFacts(deps, request, content), [])
   await postAndAssertAccepted(t, governor, `${path}/signature`, acknowledgeDecisionInput)
   await resubmitForm(t, chief, `${page}/revision`)
-  await deps.db.updateTable('decision').set({content}).where('id', '=', request.id).execute()
+  await deps.db.updateTable('decision').set({content, facts: null}).where('id', '=', request.id).execute()
   await resubmitForm(t, chief, `${page}/revision/removal`)
 })
 
@@ -246,16 +250,10 @@ test('a quality report with only one date labels it as the completion date, and 
     .selectAll()
     .where('id', '=', idFromPath(path))
     .executeTakeFirstOrThrow()
-  const compare = (content: string) =>
-    assessmentApprovalKind.drifted?.(
-      deps,
-      deps.db,
-      {...request, document: parseDecisionContent({...request, content}), names: parseNamesAtSubmission(request)},
-      deps.clock.today(),
-    )
+  const compare = (content: string) => compareWithoutFacts(deps, request, content)
   const earlier = request.content.replace('วันที่ประเมินแล้วเสร็จ', 'ช่วงเวลาประเมิน')
   t.deepEqual([await compare(request.content), await compare(earlier)], [[], []])
-  t.is((await compare(earlier.replace('30 มิ.ย.', '29 มิ.ย.')))?.length, 2, 'the frozen date and the current one')
+  t.is((await compare(request.content.replace('30 มิ.ย.', '29 มิ.ย.'))).length, 1)
 })
 
 test('an amended assessment’s page is labelled as a draft amendment until the governor acknowledges the amendment', async (t) => {

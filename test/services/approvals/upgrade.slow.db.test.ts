@@ -5,9 +5,10 @@ import {listAuthorisedSigners} from '#services/approvals/signing-authority.ts'
 import {serve} from '../../support/app.ts'
 import {prefilledValues} from '../../support/modules/personnel/official-form.ts'
 import {signedInClient} from '../../support/people.ts'
-import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../support/releases/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../support/releases/released.ts'
+import {listFormatsBeforeMigration} from '../../support/releases/released-formats.ts'
 
-for (const format of formatsBeforeMigration0145)
+for (const format of listFormatsBeforeMigration('0208'))
   test(`format ${format}: after an upgrade, every pending approval request can be signed by its remaining approvers`, async (t) => {
     const db = await openReleasedDatabase(t, format)
     const waiting = await db.selectFrom('decision').select(['id', 'matter']).where('state', '=', 'open').execute()

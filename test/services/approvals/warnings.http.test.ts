@@ -154,7 +154,7 @@ test('for every document type, the approval slip prints the rule results, warnin
     await deps.db.updateTable('decision').set({subject}).execute()
     const page = JSON.stringify(await readApprovalPage(governor, request))
     const slip = (await fetchPrintedDocumentText(governor.client, `${request}/print`)).split('ใบสั่งการ')[1] ?? ''
-    for (const warning of [`ผลการตรวจของ ${subject}`, 'ยังไม่ได้ตรวจกับต้นฉบับ', 'ข้อมูลปัจจุบัน: เรื่องใหม่'])
+    for (const warning of [`ผลการตรวจของ ${subject}`, 'ยังไม่ได้ตรวจกับต้นฉบับ', '→ เรื่องใหม่'])
       t.true(page.includes(warning) && slip.includes(warning), `${matter}: ${warning}`)
     t.is(slip.includes('ผลการตรวจเรื่องลับ'), secrecy !== undefined, matter)
   }

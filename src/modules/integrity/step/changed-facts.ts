@@ -33,14 +33,27 @@ const listDocketTexts = ({docket, accused, steps}: DocketStepContext): string[] 
     (text) => text.length >= minTextLength && /[ก-๙]/.test(text),
   )
 
+const toBodyText = ({opening, blocks, closing}: StepDocument): string =>
+  [opening, ...blocks.flatMap(blockToPlainLines), closing].join('')
+
+/** Whether `text` has all characters of `part` in the same order, so that it only adds to `part`. */
+function onlyAddsTo(text: string, part: string): boolean {
+  let at = 0
+  for (const character of text) if (character === part[at]) at++
+  return at === part.length
+}
+
 /** Lists the facts of `today` that differ from those of `stored`, which must be in Mukda's default wording. */
 export function compareStepDocuments(at: DocketStepContext, stored: StepDocument, today: StepDocument): Message[] {
   const texts = listDocketTexts(at)
   const listValues = (text: string) => [...listFigures(text), ...texts.filter((each) => text.includes(each))]
   const whole = (document: StepDocument) => [...collectDocumentTexts(document), document.forSigner].join('\n')
-  if (!stored.wording || !today.wording)
-    return compareFactsWithText(stored, today, {ข้อความ: [...new Set(listValues(whole(today)))].join('\n')})
   const [storedText, todayText] = [whole(stored), whole(today)]
+  if (!stored.wording || !today.wording) {
+    // Without placeholders, a value that replaces nothing cannot be told from a sentence that a release has added.
+    if (onlyAddsTo(toBodyText(today), toBodyText(stored))) return []
+    return compareFactsWithText(stored, today, {ข้อความ: [...new Set(listValues(todayText))].join('\n')})
+  }
   const isMoved = (text: string) => storedText.includes(text) && todayText.includes(text)
   const before = readPlaceholders(stored.wording)
     .set('ถึง', stored.to ?? '')

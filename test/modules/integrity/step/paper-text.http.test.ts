@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {docketStepApproval} from '#modules/integrity/step/proposal.ts'
+import {mapStrings} from '#services/documents'
 import {changeSettings} from '#services/settings'
 import {onceOf} from '../../../support/database.ts'
 import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
@@ -33,6 +34,10 @@ async function acceptsEarlierText(t: ExecutionContext, deps: Deps, present: RegE
   await store(JSON.stringify(document).replace(present, earlier))
   const request = {subjectId: step.id, proposedOn: step.onDay, document, names: {}}
   t.deepEqual(await docketStepApproval.drifted?.(deps, deps.db, request, step.onDay), [])
+  const paper = JSON.parse(step.paper ?? '')
+  const reword = (values: object) => mapStrings(values, (text) => text.replace(present, earlier))
+  await store(JSON.stringify({...paper, wording: {...paper.wording, required: reword(paper.wording.required)}}))
+  t.deepEqual(await docketStepApproval.drifted?.(deps, deps.db, request, step.onDay), [], 'with its placeholders')
   await store(step.paper)
 }
 

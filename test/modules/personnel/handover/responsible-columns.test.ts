@@ -22,7 +22,7 @@ const reasons: Record<string, string> = {
   'names the person whom the record is about':
     'accused.* agenda_offer.concerned appraisal.official_id appraisal_grievance.* appraisal_share.official_id assessor.* ' +
     'auditor_acknowledgement.* auditor_duty.* auditor_kin.* auditor_leave.* auditor_training.* certificate.* ' +
-    'correction_request.* course_participant.* data_request.official_id decision.names decoration_proposal.* ' +
+    'correction_request.* course_participant.* data_request.official_id decision.facts decision.names decoration_proposal.* ' +
     'difference.* ethics_breach.* ethics_question.* file.subject_id former_file.* gift.* handover_notice.* import_row.* ' +
     'individual_plan.official_id interest.* item_party.* keyed_line.* legal_hold.person official_certification.* ' +
     'probation_evaluation.* ' +

@@ -46,7 +46,9 @@ export function createFakePurchases(routes: ApprovalKind['routes'] = usualRoutes
     href: (id) => `/purchases/${id}`,
     async draw(_, id) {
       const request = cache.get(id)
-      return request ? {...request, facts: {คำขอ: request.document.opening, ...request.facts}} : null
+      return request
+        ? {...request, facts: {เรื่อง: request.title, คำขอ: request.document.opening, ...request.facts}}
+        : null
     },
     async ended(_, __, how) {
       ended.push(how)
