@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {importOfficials} from '#modules/personnel'
 import {findUnusualOfficialValues} from '#modules/personnel/official/unusual.ts'
-import {hashRequestContent, parseDecisionContent} from '#services/approvals'
+import {parseDecisionContent} from '#services/approvals'
 import type {Client, TestResponse} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
@@ -18,6 +18,7 @@ import {
   personnelWorkbookRow,
 } from '../../support/modules/personnel/personnel-file.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
+import {storeAsEarlierRelease} from '../../support/services/earlier-request.ts'
 
 const aboveCeiling = /218,100 บาท สูงกว่าขั้นสูงของประเภทวิชาการ ระดับชำนาญการ คือ 58,390 บาท/
 const confirmed = {unusualConfirmed: 'yes'}
@@ -106,12 +107,7 @@ test('a request with an unusual salary that was submitted before warnings existe
   const decision = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
   const current = parseDecisionContent({content: decision.content.replace(' เงินเดือน 25,470 บาท', '')})
   const document = {...current, blocks: current.blocks.filter(({kind}) => kind === 'table')}
-  const older = {
-    content: JSON.stringify(document),
-    contentHash: hashRequestContent({...decision, document}),
-    names: '{}',
-  }
-  await deps.db.updateTable('decision').set(older).execute()
+  await storeAsEarlierRelease(deps, document)
   t.regex((await governor.get(paper)).text, /มีรายการที่ควรตรวจสอบ 1 ราย/)
   t.is((await approve(governor, paper)).status, 409)
 })

@@ -1,7 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import {referralApprovalKind} from '#modules/damrongtham/link/letter.proposal.ts'
+import {parseNamesAtSubmission} from '#services/approvals'
 import {referralLetterInput, setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 import {createLetterEditingActions} from '../../../support/modules/damrongtham/rewording.ts'
+import {storeAsEarlierRelease} from '../../../support/services/earlier-request.ts'
 import {buildNamedPdfUpload} from '../../../support/services/stored-files.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../../support/services/wording.ts'
 
@@ -38,11 +39,12 @@ test('a referral’s printed memorandum has the draft’s code in its footer, an
   t.notRegex((await chief.get(print)).text, /ดอนตาล|ถนนเข้าหมู่บ้าน/)
 })
 
-test('an approval request from an earlier release keeps the draft’s reference code in its text, and a letter changed since submission cannot be signed', async (t) => {
+test('a request from an earlier release states the draft code in its text, and its letter can be signed only while it is unchanged', async (t) => {
   const {deps, sorted, chief} = await setUpReferralOffice(t)
   const link = await (await sorted()).proposed()
-  const earlier = await referralApprovalKind.draw(deps.db, link.id, {letterWording: ''})
-  t.regex(earlier?.document.opening ?? '', /ที่เสนอมาพร้อมนี้ \(รหัสร่าง \w{12}\)$/)
+  const request = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
+  const opening = `เรื่องที่ 1/2570 ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง ${parseNamesAtSubmission(request)?.draftCode})`
+  await storeAsEarlierRelease(deps, {opening, blocks: [], closing: ''})
   const {id, version} = await link.paper()
   await deps.db.updateTable('link').set({what: 'ข้อความอื่น'}).execute()
   t.is((await chief.post(`/decisions/${id}/signature`, {version: String(version), outcome: 'approve'})).status, 409)

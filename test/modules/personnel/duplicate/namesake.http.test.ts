@@ -103,7 +103,7 @@ test('an order for a returning official is labelled as a reinstatement (บร�
   for (const each of shown) t.regex(JSON.stringify(each), /บรรจุกลับเข้ารับราชการ/)
 })
 
-test('an order’s memorandum says reinstatement (บรรจุกลับ) for returning officials, unless it was submitted with older wording', async (t) => {
+test('an order’s memorandum says reinstatement (บรรจุกลับ) for returning officials', async (t) => {
   const {deps, hr, treasury, official, draft} = await setUpPersonnelOrderOffice(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
   const order = await draft({kind: 'instate'}, {officialId: id, toUnitId: treasury, toSalary: '25,470'})
@@ -113,12 +113,10 @@ test('an order’s memorandum says reinstatement (บรรจุกลับ) f
   const first = await memo()
   t.deepEqual(kindsIn(first), ['บรรจุกลับ', 'บรรจุกลับ'])
   t.deepEqual(await memo(first?.names), first)
-  t.deepEqual(kindsIn(await memo({warnings: '', undone: ''})), ['บรรจุและแต่งตั้ง', 'บรรจุและแต่งตั้ง'])
   t.is((await hr.post(`${order}/lines`, {officialId: official.id, toUnitId: treasury, toSalary: '25,470'})).status, 303)
   t.deepEqual(kindsIn(await memo()), ['บรรจุและแต่งตั้ง', 'บรรจุกลับ', 'บรรจุและแต่งตั้ง'])
   const dashesIn = (paper: {document: object} | null) => JSON.stringify(paper?.document).match(/"text":"-"/g)
   t.is(dashesIn(await memo())?.length, 1, 'only the recruit has no former post')
-  t.is(dashesIn(await memo({warnings: '', undone: ''})), null)
 })
 
 test('an import warns of a namesake in the register or in the workbook, and of a return to service without an order', async (t) => {

@@ -231,6 +231,7 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
       การดำเนินการ: codedFact([order.kind, order.correctsOrderId], undone || kind),
       มติที่อ้าง: order.resolutionCited,
       อำนาจที่อ้าง: order.cites,
+      ข้อควรตรวจสอบ: usedNames.warnings,
       บัญชีรายชื่อ: lines.map(toLineFacts),
     },
     names: {...usedNames, ...attached.names},

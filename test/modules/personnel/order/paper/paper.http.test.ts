@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {orderApprovalKind} from '#modules/personnel/order/paper/paper.proposal.ts'
-import {hashRequestContent} from '#services/approvals'
+import {parseDecisionContent} from '#services/approvals'
 import {wordMediaType} from '#services/documents'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
+import {storeAsEarlierRelease} from '../../../../support/services/earlier-request.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 
 async function house(t: ExecutionContext) {
@@ -68,15 +68,14 @@ test('an order submitted in the older format, without a memorandum, can still be
   const at = await drafted()
   await moved(at, (await official(1)).id)
   const {location} = await hr.post(`${at}/proposal`, {route: 'governor', note: ''})
-  const plain = await orderApprovalKind.draw(deps.db, at.split('/').at(-1) ?? '', {warnings: ''})
-  if (!plain) throw new Error('no paper')
-  t.regex(plain.document.opening, /^ขออนุมัติออกคำสั่งย้าย เรื่อง/)
-  const frozen = {
-    content: JSON.stringify(plain.document),
-    contentHash: hashRequestContent(plain),
-    names: JSON.stringify(plain.names),
-  }
-  await deps.db.updateTable('decision').set(frozen).execute()
+  const {title, ...request} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
+  const {blocks} = parseDecisionContent(request)
+  const effective = /มีผลตั้งแต่วันที่ .*? \d{4}/.exec(JSON.stringify(blocks))?.[0]
+  await storeAsEarlierRelease(deps, {
+    opening: `${title} ${effective}`,
+    blocks: blocks.filter((block) => block.kind === 'table' || JSON.stringify(block).includes('อาศัยอำนาจ')),
+    closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
+  })
   t.is((await governor.post(`${location}/signature`, {outcome: 'approve', version: '1'})).status, 303)
 })
 

@@ -1,10 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {handoverPath} from '#modules/personnel/handover/handover.ts'
-import {orderApprovalKind} from '#modules/personnel/order/paper/paper.proposal.ts'
-import {hashRequestContent} from '#services/approvals'
 import {editDocumentWordingPath} from '#services/documents'
 import {setUpPersonnelOrderOffice} from '../../../../support/modules/personnel/hr-desk.ts'
 import {type Fields, prefilledValues} from '../../../../support/modules/personnel/official-form.ts'
+import {storeAsEarlierRelease} from '../../../../support/services/earlier-request.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 import {recordSignedCopy} from '../../../../support/services/signed-copies.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../../../support/services/wording.ts'
@@ -145,16 +144,9 @@ test('an order number from the external correspondence system may leave a reusab
 
 test('an order submitted before wording became editable is signed and archived with its original wording', async (t) => {
   const {deps, hr, drafted, propose, approve, send} = await office(t)
-  const {at, id} = await drafted('salary', {toSalary: '26000'})
+  const {at} = await drafted('salary', {toSalary: '26000'})
   const request = await propose(at)
-  const earlier = await orderApprovalKind.draw(deps.db, id, {warnings: '', undone: ''})
-  if (!earlier) throw new Error('The order has no request.')
-  const frozen = {
-    content: JSON.stringify(earlier.document),
-    contentHash: hashRequestContent(earlier),
-    names: JSON.stringify(earlier.names),
-  }
-  await deps.db.updateTable('decision').set(frozen).execute()
+  await storeAsEarlierRelease(deps)
   const expected = /มีคำสั่งให้เลื่อนเงินเดือน นายสมชาย ใจดี ตำแหน่ง นักวิชาการ.* ได้รับเงินเดือน 26,000 บาท/
   t.regex(await fetchPrintedDocumentText(hr, `${request}/print`), expected)
   await approve(request)
@@ -204,7 +196,7 @@ test('an order that removes an official for failing probation states how to chal
   const {names} = await deps.db.selectFrom('decision').select('names').executeTakeFirstOrThrow()
   await deps.db
     .updateTable('decision')
-    .set({names: (names ?? '').replace(remedy, '')})
+    .set({names: JSON.stringify({orderText: JSON.parse(names ?? '{}').orderText.replace(remedy, '')})})
     .execute()
   t.notRegex(await fetchPrintedDocumentText(hr, `${at}/print`), remedy)
 })
