@@ -116,7 +116,8 @@ function findRemovedRows(stored: DocumentBody, today: DocumentBody, todayText: s
 
 /** Lists the `facts` of today's text that the stored text does not state, and the rows that only the stored text has. */
 export function compareFactsWithText(stored: TitledDocument, today: TitledDocument, facts: StoredFacts): Message[] {
-  const [before, after] = [listLines(stored), listLines(today)]
+  const before = listLines(stored)
+  const after = listLines(today)
   const comparison = {
     added: subtractLines(after, before),
     removed: subtractLines(before, after),

@@ -58,8 +58,10 @@ const toComparable = (value: StoredValue) => (typeof value === 'string' ? remove
 
 /** Describes a changed value. Of a text with several lines, only the lines that differ are quoted. */
 export function describeChangedFact(label: string, was: string, is: string): Message {
-  const [before, after] = [new Set(was.split('\n')), new Set(is.split('\n'))]
-  const [removed, added] = [before.difference(after), after.difference(before)]
+  const before = new Set(was.split('\n'))
+  const after = new Set(is.split('\n'))
+  const removed = before.difference(after)
+  const added = after.difference(before)
   const quote = (lines: Set<string>, whole: string) =>
     (removed.size + added.size > 0 ? [...lines].join(' ') : whole).replace(/\s+/g, ' ').trim() || '–'
   return {key: 'decision.difference.changed', values: {label, was: quote(removed, was), is: quote(added, is)}}

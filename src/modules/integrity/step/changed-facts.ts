@@ -48,7 +48,8 @@ export function compareStepDocuments(at: DocketStepContext, stored: StepDocument
   const texts = listDocketTexts(at)
   const listValues = (text: string) => [...listFigures(text), ...texts.filter((each) => text.includes(each))]
   const whole = (document: StepDocument) => [...collectDocumentTexts(document), document.forSigner].join('\n')
-  const [storedText, todayText] = [whole(stored), whole(today)]
+  const storedText = whole(stored)
+  const todayText = whole(today)
   if (!stored.wording || !today.wording) {
     // Without placeholders, a value that replaces nothing cannot be told from a sentence that a release has added.
     if (onlyAddsTo(toBodyText(today), toBodyText(stored))) return []

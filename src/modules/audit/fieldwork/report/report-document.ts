@@ -147,16 +147,14 @@ async function buildAuditOriginParagraph(db: Reader, engagement: EngagementTable
  */
 export async function describeEditableReportParts(db: Reader, file: EngagementWithRelatedRecords) {
   const {engagement} = file
-  const [facts, blocks] = isConsulting(engagement)
-    ? [{คำปรึกษา: engagement.answer}, parseTextIntoBlocks(engagement.answer)]
+  const facts = isConsulting(engagement) ? {คำปรึกษา: engagement.answer} : await listAuditFacts(db, file)
+  const blocks = isConsulting(engagement)
+    ? parseTextIntoBlocks(engagement.answer)
     : [
-        await listAuditFacts(db, file),
-        [
-          ...(await buildAuditOriginParagraph(db, engagement)),
-          {kind: 'facts' as const, rows: typeAndDateRows(engagement)},
-          ...objectiveBlocks(file),
-          ...conclusionBlocks(file),
-        ],
+        ...(await buildAuditOriginParagraph(db, engagement)),
+        {kind: 'facts' as const, rows: typeAndDateRows(engagement)},
+        ...objectiveBlocks(file),
+        ...conclusionBlocks(file),
       ]
   return {
     facts: {เรื่อง: engagement.title, ขอบเขต: engagement.scope, ...facts},
