@@ -192,6 +192,8 @@
 -- 0206-stated-pay-and-former-category
 -- 0207-former-response-due-date
 -- 0208-request-facts
+-- 0209-one-signature-table
+-- 0210-drop-former-signatures
 -- 0211-copies-for-signing
 
 CREATE TABLE IF NOT EXISTS event (
@@ -849,22 +851,13 @@ CREATE TABLE IF NOT EXISTS decision_step (
   words text check (substr(words, -1) <> ' '),
   returned_to integer check (typeof(returned_to) in ('integer', 'null')),
   signed_by text check (length(signed_by) = 26),
-  signed_by_name text check (length(signed_by_name) <= 255 and substr(signed_by_name, -1) <> ' '),
-  capacity text check (length(capacity) <= 60 and substr(capacity, -1) <> ' '),
-  mandate_id text check (length(mandate_id) = 26),
-  signature text,
-  signed_on text check (signed_on like '____-__-__'),
-  on_paper integer not null check (on_paper in (0, 1)),
-  recorded_at text,
-  recorded_by_name text check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
+  signature_id text check (length(signature_id) = 26),
   foreign key (decision_id) references decision (id)
 ) strict;
 
 CREATE INDEX decision_step_by_decision on decision_step (decision_id, round, place);
 
 CREATE INDEX decision_step_by_office on decision_step (state, office);
-
-CREATE INDEX decision_step_by_signer on decision_step (signed_by, recorded_at);
 
 CREATE TABLE IF NOT EXISTS decision_reading (
   decision_id text not null check (length(decision_id) = 26),
@@ -5032,27 +5025,6 @@ CREATE INDEX role_grant_unconfirmed on role_grant (awaits_second, confirmed_at);
 
 CREATE INDEX role_grant_by_revocation on role_grant (revoked_at);
 
-CREATE TABLE IF NOT EXISTS paper_record (
-  id text not null primary key check (length(id) = 26),
-  act text not null check (length(act) <= 255 and substr(act, -1) <> ' '),
-  subject text not null check (length(subject) <= 60 and substr(subject, -1) <> ' '),
-  subject_id text not null check (length(subject_id) = 26),
-  part_id text check (length(part_id) = 26),
-  unit_id text check (length(unit_id) = 26),
-  from_paper integer not null check (from_paper in (0, 1)),
-  done_on text not null check (done_on like '____-__-__'),
-  paper_number text check (length(paper_number) <= 255 and substr(paper_number, -1) <> ' '),
-  signer text check (length(signer) <= 255 and substr(signer, -1) <> ' '),
-  scans text not null,
-  recorded_on text not null check (recorded_on like '____-__-__'),
-  recorded_at text not null,
-  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  withdrawn_on text check (withdrawn_on like '____-__-__'),
-  version integer not null
-, signer_id text check (length(signer_id) = 26), signer_office text check (length(signer_office) <= 60 and substr(signer_office, -1) <> ' '), unverified integer check (unverified in (0, 1)), compared_by_name text check (length(compared_by_name) <= 255 and substr(compared_by_name, -1) <> ' ')) strict;
-
-CREATE INDEX paper_record_of on paper_record (subject_id);
-
 CREATE TABLE IF NOT EXISTS gift (
   id text not null primary key check (length(id) = 26),
   unit_id text not null check (length(unit_id) = 26),
@@ -5670,15 +5642,6 @@ CREATE TABLE IF NOT EXISTS document_wording (
 
 CREATE INDEX document_wording_by_subject on document_wording (subject_id, kind);
 
-CREATE TABLE IF NOT EXISTS signed_original (
-  id text not null primary key check (length(id) = 26),
-  letter text check (length(letter) <= 255 and substr(letter, -1) <> ' '),
-  signed_on text check (signed_on like '____-__-__'),
-  signer_changes text check (substr(signer_changes, -1) <> ' '),
-  file_id text check (length(file_id) = 26),
-  version integer not null
-, closing_on text check (closing_on like '____-__-__'), closing_count integer check (typeof(closing_count) in ('integer', 'null')), closing_amount integer check (typeof(closing_amount) in ('integer', 'null'))) strict;
-
 CREATE TABLE IF NOT EXISTS rule_result (
   id text not null primary key check (length(id) = 26),
   subject text not null check (length(subject) <= 60 and substr(subject, -1) <> ' '),
@@ -5885,10 +5848,6 @@ CREATE INDEX appraisal_to_review_above_by_office on appraisal (upper_office, sta
 
 CREATE INDEX appraisal_by_state on appraisal (round_id, state);
 
-CREATE INDEX paper_record_by_time on paper_record (recorded_at, id);
-
-CREATE INDEX paper_record_by_signer on paper_record (signer_id, signer);
-
 CREATE INDEX personnel_order_line_by_action on personnel_order_line (action, until_on);
 
 CREATE INDEX official_posting_by_title on official_posting (unit_id, superseded_at, position_id, position_title, position_type, position_level, official_id);
@@ -5977,6 +5936,61 @@ CREATE TABLE IF NOT EXISTS ledger_row (
   unread text, method text check (length(method) <= 255 and substr(method, -1) <> ' '), status text check (length(status) <= 255 and substr(status, -1) <> ' '), budget integer check (typeof(budget) in ('integer', 'null')), reference_price integer check (typeof(reference_price) in ('integer', 'null')), project_price integer check (typeof(project_price) in ('integer', 'null')),
   primary key (ledger_id, line)
 ) strict, without rowid;
+
+CREATE TABLE IF NOT EXISTS late_entry (
+  id text not null primary key check (length(id) = 26),
+  act text not null check (length(act) <= 255 and substr(act, -1) <> ' '),
+  subject text not null check (length(subject) <= 60 and substr(subject, -1) <> ' '),
+  subject_id text not null check (length(subject_id) = 26),
+  unit_id text check (length(unit_id) = 26),
+  done_on text not null check (done_on like '____-__-__'),
+  recorded_on text not null check (recorded_on like '____-__-__'),
+  recorded_at text not null,
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' ')
+) strict;
+
+CREATE INDEX late_entry_of on late_entry (subject_id);
+
+CREATE INDEX late_entry_by_time on late_entry (recorded_at, id);
+
+CREATE TABLE IF NOT EXISTS signature (
+  id text not null primary key check (length(id) = 26),
+  act text not null check (length(act) <= 255 and substr(act, -1) <> ' '),
+  subject text not null check (length(subject) <= 60 and substr(subject, -1) <> ' '),
+  subject_id text not null check (length(subject_id) = 26),
+  unit_id text check (length(unit_id) = 26),
+  part_id text check (length(part_id) = 26),
+  source text not null check (length(source) <= 60 and substr(source, -1) <> ' '),
+  done_on text check (done_on like '____-__-__'),
+  paper_number text check (length(paper_number) <= 255 and substr(paper_number, -1) <> ' '),
+  fills_blank integer not null check (fills_blank in (0, 1)),
+  signer text check (length(signer) <= 255 and substr(signer, -1) <> ' '),
+  signer_id text check (length(signer_id) = 26),
+  signer_office text check (length(signer_office) <= 60 and substr(signer_office, -1) <> ' '),
+  capacity text check (length(capacity) <= 60 and substr(capacity, -1) <> ' '),
+  mandate_id text check (length(mandate_id) = 26),
+  lines text,
+  unverified integer check (unverified in (0, 1)),
+  compared_by_name text check (length(compared_by_name) <= 255 and substr(compared_by_name, -1) <> ' '),
+  scans text not null,
+  signer_changes text check (substr(signer_changes, -1) <> ' '),
+  closing_on text check (closing_on like '____-__-__'),
+  closing_count integer check (typeof(closing_count) in ('integer', 'null')),
+  closing_amount integer check (typeof(closing_amount) in ('integer', 'null')),
+  recorded_on text not null check (recorded_on like '____-__-__'),
+  recorded_at text not null,
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
+  withdrawn_on text check (withdrawn_on like '____-__-__'),
+  version integer not null
+) strict;
+
+CREATE INDEX signature_of on signature (subject_id);
+
+CREATE INDEX signature_by_time on signature (recorded_at, id);
+
+CREATE INDEX signature_by_signer on signature (signer_id, signer);
+
+CREATE INDEX decision_step_by_signature on decision_step (signed_by, signature_id);
 
 CREATE INDEX document_draft_by_copy on document_draft (copy_printed_on);
 

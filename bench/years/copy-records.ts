@@ -11,7 +11,8 @@ export type RecordKind = {table: string; where: string; owns: OwnedTable[]}
 const ownedByAnyRecord: OwnedTable[] = [
   ['decision', 'subject_id'],
   ['decision_step', 'decision_id'],
-  ['paper_record', 'subject_id'],
+  ['signature', 'subject_id'],
+  ['late_entry', 'subject_id'],
   ['issued_paper', 'subject_id'],
   ['rule_result', 'subject_id'],
   ['rule_result_past', 'subject_id'],

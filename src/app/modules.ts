@@ -23,12 +23,12 @@ import {dispatch} from '#services/dispatch'
 import {documents} from '#services/documents'
 import {exports} from '#services/exports'
 import {files} from '#services/files'
-import {fromPaper} from '#services/from-paper'
 import {health} from '#services/health'
 import {help} from '#services/help'
 import {history} from '#services/history'
 import {imports} from '#services/imports'
 import {jobs} from '#services/jobs'
+import {lateEntries} from '#services/late-entries'
 import {mail} from '#services/mail'
 import {mandates} from '#services/mandates'
 import {notifications} from '#services/notifications'
@@ -36,6 +36,7 @@ import {registers} from '#services/registers'
 import {seals} from '#services/seals'
 import {search} from '#services/search'
 import {settings} from '#services/settings'
+import {signatures} from '#services/signatures'
 import {home} from './home.ts'
 import {newYear} from './new-year/index.ts'
 import {officeSetupModule} from './office-start/index.ts'
@@ -62,7 +63,8 @@ export const modules: Module[] = [
   mail,
   files,
   alerts,
-  fromPaper,
+  lateEntries,
+  signatures,
   exports,
   imports,
   settings,

@@ -12,6 +12,7 @@ export {
   withdrawalButton,
   withdrawalForm,
 } from './forms/correction-form.ts'
+export type {Widget} from './forms/field.ts'
 export * as field from './forms/field.ts'
 export {rowField} from './forms/field.ts'
 export {

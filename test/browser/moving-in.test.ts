@@ -328,7 +328,7 @@ const slipsIn = ({
     enter: (page) => page.goto(agreement),
     link: '/correction',
     typed: {paperNumber: '21/2569', reason},
-    stored: ['paperRecord', 'paperNumber', '21/2569'],
+    stored: ['signature', 'paperNumber', '21/2569'],
   },
   integrity: {
     by: hr,
@@ -437,7 +437,9 @@ test.serial(
     t.like(await rowsOf('meeting'), [{state: 'ended', heldOn: '2026-11-18'}, {state: 'called'}])
     t.like(await rowsOf('agreement'), [{signedOn: '2026-10-15', makerName: 'นายมั่งมี ทรัพย์ดี', receiverName: governor}])
     t.like((await rowsOf('docketStep')).at(-1), {state: 'done', onDay: '2026-09-21', letter: '2101/2569'})
-    const signers = (await rowsOf('paperRecord')).filter(({signer}) => signer === governor)
+    const signers = (await rowsOf('signature')).filter(
+      ({signer, source}) => signer === governor && source !== 'original',
+    )
     t.deepEqual(
       signers.map(({unverified}) => unverified),
       [0, 0, 0, 0, 0, 0],

@@ -167,7 +167,7 @@ test.serial(
       'scans',
     )
     await pressMain(chief)
-    await send(chief, {signedOn: '17/11/2570', outcome: 'order', signerName: 'นายปกครอง เมืองมุก'}, 'scan')
+    await send(chief, {signedOn: '17/11/2570', outcome: 'order', signer: 'นายปกครอง เมืองมุก'}, 'scan')
     await send(await next(chief), {letter: 'มห 0017.6/3'})
     audit.on('2027-12-20')
     await send(await next(chief), {'outcome-': 'verified'}, 'files-')

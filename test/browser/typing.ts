@@ -40,10 +40,19 @@ async function byValueOrLabel(page: Page, choices: Locator, text: string): Promi
   return (await byValue.count()) > 0 ? byValue : choices.and(page.getByLabel(text))
 }
 
+/** Checks a choice. If there is none with that text and the field takes another, as a signer's does, types it. */
+async function chooseOrType(page: Page, fields: Locator, text: string): Promise<void> {
+  const choice = await byValueOrLabel(page, fields, text)
+  const other = fields.and(page.locator('[data-other]'))
+  if ((await choice.count()) > 0 || (await other.count()) === 0) return choice.check()
+  await other.check()
+  await fields.and(page.locator('[type=text]')).fill(text)
+}
+
 export async function setFieldValue(page: Page, fields: Locator, value: string): Promise<void> {
   const field = fields.first()
   const kind = await field.evaluate((input) => `${input.tagName} ${input.getAttribute('type') ?? ''}`.trim())
-  if (/radio|checkbox/.test(kind)) await (await byValueOrLabel(page, fields, value)).check()
+  if (/radio|checkbox/.test(kind)) await chooseOrType(page, fields, value)
   else if (!kind.startsWith('SELECT')) await field.fill(value)
   else if (await field.isVisible()) {
     const option = field.locator('option', {hasText: value})

@@ -329,7 +329,7 @@ test('correction and withdrawal forms use the shared helpers, apart from a fixed
   const byHand = correcting.filter((form) => !/\.\.\.(correctionForm|withdrawalForm|withdrawalButton)\(/.test(form))
   // Some correction forms cannot use the entity's `correction` or `withdrawal` helper: those for attachments, bulk
   // changes, deeply nested rows and formal steps of a legal procedure. The number of such forms must never increase.
-  t.is(byHand.length, 66, 'declare it with `correction` or `withdrawal`, as docs/developing/adding.md shows')
+  t.is(byHand.length, 64, 'declare it with `correction` or `withdrawal`, as docs/developing/adding.md shows')
   t.is(
     list(ofModulesAndServices.map(({path}) => path).filter((path) => /slip|mistake|mending|way-back/.test(path))),
     '',

@@ -7,12 +7,11 @@ import {
   type ApprovalKind,
   buildApprovalRequest,
   type DecisionTable,
-  type DocumentBlock,
-  type DocumentBody,
   hashRequestContent,
   listRequestDifferences,
   loadApprovalKinds,
 } from '#services/approvals'
+import type {DocumentBlock, DocumentBody} from '#services/documents'
 import {loadDocumentTemplates} from '#services/documents/template.ts'
 import {runJobs} from '#services/jobs'
 import {setUpComplianceOffice} from '../modules/compliance/law-office.ts'

@@ -1,7 +1,7 @@
 // Who signs the audit unit's letters and memoranda.
 import type {Deps, Reader} from '#core'
-import {formatOfficePosition, formatSignerNameLine, loadDocumentSigning, loadOfficeNames} from '#services/approvals'
-import {type DocumentSigner, type DocumentSigning, toSignatureModel} from '#services/documents'
+import {type DocumentSigner, type DocumentSigning, loadDocumentSigning, toSignatureModel} from '#services/documents'
+import {formatOfficePosition, formatSignerNameLine, loadOfficeNames} from '#services/signatures'
 import type {Day} from '#thai'
 import {findChiefAuditorName} from './chief-auditor.store.ts'
 

@@ -5,12 +5,9 @@ import type {Caller, Deps, Reader} from '#core'
 import {
   type ApprovalRequest,
   buildMemorandumModel,
-  formatOfficePosition,
-  formatSignerNameLine,
   isSuccessfulDecisionState,
   listRecordDecisions,
   loadLetterhead,
-  loadOfficeNames,
   parseDecisionContent,
   unarchivedApprovalsQuery,
 } from '#services/approvals'
@@ -23,6 +20,7 @@ import {
   toSignatureModel,
   type Wording,
 } from '#services/documents'
+import {formatOfficePosition, formatSignerNameLine, loadOfficeNames} from '#services/signatures'
 import {type Day, isSameName} from '#thai'
 import {loadChiefAuditorSigning} from './letter-signing.ts'
 

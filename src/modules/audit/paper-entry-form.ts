@@ -1,5 +1,5 @@
 import type {Reader} from '#core'
-import {listPaperEntries, paperEntryPath} from '#services/from-paper'
+import {listPaperEntries, signaturePath} from '#services/signatures'
 
 /**
  * Returns the path of the form that corrects or withdraws an action, such as an approval, that was signed on paper and
@@ -12,5 +12,5 @@ export async function findPaperEntryFormPath(
   form: 'correction' | 'withdrawal' = 'correction',
 ): Promise<string | null> {
   const entry = (await listPaperEntries(db, record)).find((each) => each.act === act)
-  return entry ? `${paperEntryPath(entry.id)}/${form}` : null
+  return entry ? `${signaturePath(entry.id)}/${form}` : null
 }

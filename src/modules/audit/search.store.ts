@@ -257,17 +257,17 @@ const agencyLetters = createIndexedSource({
   kind: 'letters',
   part: 20,
   erasable: true,
-  table: 'paperRecord',
+  table: 'signature',
   rows: (db: Reader) =>
     db
-      .selectFrom('paperRecord')
-      .innerJoin('finding', 'finding.id', 'paperRecord.subjectId')
-      .select(['paperRecord.id', 'paperRecord.paperNumber', 'paperRecord.doneOn', 'paperRecord.subjectId'])
+      .selectFrom('signature')
+      .innerJoin('finding', 'finding.id', 'signature.subjectId')
+      .select(['signature.id', 'signature.paperNumber', 'signature.doneOn', 'signature.subjectId'])
       .select('finding.title')
-      .where('paperRecord.act', 'in', ['agency-answered', 'agency-progressed'])
-      .where('paperRecord.paperNumber', 'is not', null)
-      .where('paperRecord.withdrawnOn', 'is', null),
-  follows: {Finding: 'paperRecord.subjectId'},
+      .where('signature.act', 'in', ['agency-answered', 'agency-progressed'])
+      .where('signature.paperNumber', 'is not', null)
+      .where('signature.withdrawnOn', 'is', null),
+  follows: {Finding: 'signature.subjectId'},
   texts: ({paperNumber}) => [paperNumber],
   day: ({doneOn}) => doneOn,
   may: (ability) => canSome(ability, 'inspect', 'Finding'),

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {conflict, idPattern} from '#lib'
-import {buildScanOptions} from '#services/from-paper'
+import {buildScanOptions} from '#services/signatures'
 import {correctionReason, field, type Input} from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
 

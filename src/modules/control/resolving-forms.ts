@@ -4,7 +4,7 @@
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findFormToCorrectSignature, findPendingSignatureForm} from '#services/approvals'
-import {listPaperEntries, paperEntryPath} from '#services/from-paper'
+import {listPaperEntries, signaturePath} from '#services/signatures'
 import {fiscalYearEnd} from '#thai'
 import {reportPath, reportSubject, reviewSubject, riskPlanPath, riskPlanSubject} from './control.ts'
 import {listPlannedRisks} from './plan/plan.store.ts'
@@ -63,7 +63,7 @@ export async function findFormToFixRiskPlanBreach(
     // Only the latest signature can be corrected, and only if it was recorded from paper.
     const entry = (await listPaperEntries(db, {subject: riskPlanSubject, id: plan.id})).at(-1)
     return entry && plan.state === 'approved' && entry.doneOn === plan.signedOn
-      ? `${paperEntryPath(entry.id)}/correction`
+      ? `${signaturePath(entry.id)}/correction`
       : findFormToCorrectSignature(riskPlanSubject, plan.id, context)
   }
   const risks = await listPlannedRisks(db, plan.id)

@@ -10,7 +10,7 @@ import {
   parseArchivedDocumentViewModel,
   showDocument,
 } from '#services/documents'
-import {listPaperEntries, type PaperRecordTable, parseScanIds} from '#services/from-paper'
+import {type DatedSignature, listPaperEntries, parseScanIds} from '#services/signatures'
 import {type Ctx, parseQueryParams, translatorFor} from '#web'
 import {assessmentSubject} from './control.ts'
 import {type ControlFormPage, controlPrintViewName, formatLongThaiDate, paperOnlyFormPlaceholder} from './sheet.ts'
@@ -27,7 +27,7 @@ function hasNoContent({blocks: [first]}: ControlFormPage): boolean {
   return first !== undefined && blockToPlainLines(first).includes(paperOnlyFormPlaceholder)
 }
 
-const describePaper = ({paperNumber, doneOn, signer}: PaperRecordTable): string =>
+const describePaper = ({paperNumber, doneOn, signer}: DatedSignature): string =>
   `ต้นฉบับ${paperNumber ? `ที่ ${paperNumber} ` : ''}ลงวันที่ ${formatLongThaiDate(doneOn)}${signer ? ` ลงนามโดย ${signer}` : ''}`
 
 /**

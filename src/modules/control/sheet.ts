@@ -2,8 +2,15 @@
 // Thai.
 
 import {type Reader, type Translate, translator} from '#core'
-import {type DocumentBlock, documentCell, headingBlock, linesToBlocks, toBlockViews} from '#services/approvals'
-import {type BuiltDocument, type DocumentNote, readSignatureLines, signerNote} from '#services/documents'
+import {documentCell, headingBlock, linesToBlocks} from '#services/approvals'
+import {
+  type BuiltDocument,
+  type DocumentBlock,
+  type DocumentNote,
+  readSignatureLines,
+  signerNote,
+  toBlockViews,
+} from '#services/documents'
 import {isBuiltInTextVerified} from '#services/settings'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {internalControlComponents} from './control.ts'

@@ -4,7 +4,7 @@
 import {can, type Reader, rowById} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findFormToCorrectSignature, findPendingSignatureForm} from '#services/approvals'
-import {paperEntryPath} from '#services/from-paper'
+import {signaturePath} from '#services/signatures'
 import type {Day} from '#thai'
 import {agreementPath, agreementSubject, agreementsPath, hasExternalReceivingParty} from './agreement/agreement.ts'
 import {
@@ -31,12 +31,12 @@ const agreementsWithProgress = (db: Reader) =>
         .whereRef('indicator.agreementId', '=', 'agreement.id')
         .limit(1)
         .as('indicatorId'),
-      selectFrom('paperRecord')
-        .select('paperRecord.id')
-        .whereRef('paperRecord.subjectId', '=', 'agreement.id')
-        .where('paperRecord.act', '=', 'agreement-signed')
-        .where('paperRecord.fromPaper', '=', 1)
-        .where('paperRecord.withdrawnOn', 'is', null)
+      selectFrom('signature')
+        .select('signature.id')
+        .whereRef('signature.subjectId', '=', 'agreement.id')
+        .where('signature.act', '=', 'agreement-signed')
+        .where('signature.source', '=', 'entry')
+        .where('signature.withdrawnOn', 'is', null)
         .limit(1)
         .as('paperEntryId'),
     ])
@@ -54,7 +54,7 @@ function nextStepPath(agreement: AgreementProgress, fact: string): string | null
   if (state === 'half-signed') return `${path}/signature`
   if (state !== 'signed') return null
   if (fact !== 'signedOn') return `${path}/change`
-  if (paperEntryId) return `${paperEntryPath(paperEntryId)}/correction`
+  if (paperEntryId) return `${signaturePath(paperEntryId)}/correction`
   return hasExternalReceivingParty(agreement) ? `${path}/signature/correction` : null
 }
 

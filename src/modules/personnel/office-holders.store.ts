@@ -1,7 +1,7 @@
 // Finds who holds an office according to the personnel register, or acts in it under an order, including people without
 // an account.
 import type {Office, Reader} from '#core'
-import type {OfficeHolder, OfficeHolderQuery} from '#services/approvals'
+import type {OfficeHolder, OfficeHolderQuery} from '#services/signatures'
 import {type Day, fullName} from '#thai'
 import {loadServiceTimelines} from './departure/departure.store.ts'
 import {listOfficialDepartures} from './departure/departure.ts'

@@ -1,15 +1,16 @@
 // The shared template of the personal data module's documents. Official documents are in Thai for every reader.
 import type {Deps, Reader} from '#core'
-import {loadDocumentSigning, loadOfficeNames} from '#services/approvals'
 import {
   applyWording,
   blockToPlainLines,
   buildBodyFromStandardWording,
   type DocumentBody,
+  loadDocumentSigning,
   toDocumentView,
   type Wording,
 } from '#services/documents'
 import {buildReportBlocksModel, type GeneratedReportBlock} from '#services/live-pages'
+import {loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {privacyDelegableDocuments} from './privacy.ts'
 

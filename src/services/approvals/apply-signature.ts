@@ -1,11 +1,11 @@
 // Applies a signature to an approval request. The request then moves on to the next approver, goes back to an earlier
 // approver, or is closed.
 
-import type {Deps, Mandate, Tx} from '#core'
-import {forbidden, invalidField} from '#lib'
-import {archiveIssuedDocument} from '#services/documents'
-import type {Day} from '#thai'
-import {isSameName} from '#thai'
+import type {Deps, Tx} from '#core'
+import {forbidden, invalidField, orNotFound} from '#lib'
+import {archiveIssuedDocument, readSignatureLines} from '#services/documents'
+import {signatureById} from '#services/signatures'
+import {type Day, isSameName} from '#thai'
 import {recordDifferencesFromSignedDocument, supersedeEarlierRequests} from './amendment.actions.ts'
 import type {ApprovalEndState} from './approval-request.ts'
 import type {SignatureInput} from './decision.fields.ts'
@@ -13,11 +13,8 @@ import {dropPendingSteps, insertDecisionSteps, updateDecision, updateDecisionSte
 import {isSuccessfulDecisionState, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
 import {assertNoDifferences, listRequestDifferences} from './differences.ts'
 import {assignNumberToArchivedMemorandum} from './memorandum-number.ts'
-import {loadOfficeNames} from './office-names.ts'
 import {loadApprovalCommentRedactor} from './remarks.ts'
-import {buildSignatureBlockLines, formatOfficePosition} from './signature.ts'
 import {buildSigningSnapshotJson} from './signed-snapshot.ts'
-import type {AuthorisedApprover} from './signing-authority.ts'
 import {advanceToNextStep, buildDecisionEvent, buildDecisionStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
@@ -26,12 +23,8 @@ export type ApprovalRequestWithCurrentStep = {
   steps: DecisionStepTable[]
   step: DecisionStepTable
 }
-/** The signer of a step. The signer may have no account, and their mandate may not be recorded in Mukda. */
-export type StepSigner = Pick<AuthorisedApprover, 'name' | 'capacity'> & {
-  accountId: string | null
-  mandate: (Pick<Mandate, 'kind' | 'position'> & {id: string | null}) | null
-}
-type SigningDetails = {signer: StepSigner; signedOn: Day; onPaper: boolean; letter?: string | null | undefined}
+/** The recorded signature of a step. `accountId` is the signer's account, and `letter` the document's number. */
+type SigningDetails = {signatureId: string; accountId: string | null; letter?: string | null | undefined}
 
 const endings: Partial<Record<StepOutcome, ApprovalEndState>> = {
   approve: 'approved',
@@ -44,16 +37,8 @@ const endings: Partial<Record<StepOutcome, ApprovalEndState>> = {
 export const isRefusingOutcome = (outcome: StepOutcome): boolean =>
   outcome === 'return' || endings[outcome] === 'rejected'
 
-export const toSignerColumns = ({accountId, name, capacity, mandate}: StepSigner, signature: string[]) => ({
-  signedBy: accountId,
-  signedByName: name,
-  capacity,
-  mandateId: mandate?.id ?? null,
-  signature: JSON.stringify(signature),
-})
-
 /**
- * Records a signature and then advances, returns or closes the request.
+ * Marks a step as signed, and then advances, returns or closes the request.
  * @throws Refusal conflict if the request is signed on screen and no longer matches the records
  */
 export async function applySignature(
@@ -67,28 +52,27 @@ export async function applySignature(
   const {outcome, words} = input
   const filter = await loadApprovalCommentRedactor({...deps, db: tx.db}, tx.ability, decision)
   const text = words && filter ? filter.mask(words) : words
-  if (!isRefusingOutcome(outcome) && !signing.onPaper)
-    assertNoDifferences(await listRequestDifferences(deps, tx.db, decision))
+  const {signatureId, accountId} = signing
+  const signed = orNotFound(await signatureById(tx.db, signatureId))
+  const {signer: name, capacity} = signed
+  const signedOn = signed.doneOn ?? tx.today
+  const signature = readSignatureLines(signed.lines ?? '[]')
+  const onPaper = signed.source !== 'screen'
+  if (!isRefusingOutcome(outcome) && !onPaper) assertNoDifferences(await listRequestDifferences(deps, tx.db, decision))
   const returnedTo = outcome === 'return' ? Number(input.returnTo) : null
-  const {signer, signedOn, onPaper} = signing
-  if (outcome === 'sign') assertOtherSide(steps, step, signer)
-  const names = await loadOfficeNames(deps, tx.db, decision.unitId)
-  const signature = buildSignatureBlockLines(signer.name, step.office, signer.mandate, names)
+  if (outcome === 'sign') assertOtherSide(steps, step, {accountId, name})
   await updateDecisionStep(tx.db, step.id, {
     state: 'done',
     outcome,
     words: text,
     returnedTo,
-    ...toSignerColumns(signer, signature),
-    signedOn,
-    onPaper: onPaper ? 1 : 0,
-    recordedAt: tx.now,
-    recordedByName: tx.actor.name,
+    signedBy: accountId,
+    signatureId,
   })
   tx.record({
     ...buildDecisionEvent(onPaper ? 'signed-on-paper' : 'signed', decision),
-    ...(signer.capacity === 'holder' ? {} : {actingFor: formatOfficePosition(step.office, names)}),
-    after: {office: step.office, outcome, signedBy: signer.name, capacity: signer.capacity, signedOn},
+    ...(capacity === 'holder' ? {} : {actingFor: signature.at(-1) ?? ''}),
+    after: {office: step.office, outcome, signedBy: name, capacity, signedOn},
     // A comment that needs masking is left out, because some readers of the audit trail may not see it.
     ...(text === null || filter ? {} : {reason: text}),
   })
@@ -129,10 +113,14 @@ export async function applySignature(
  * that person holds or acts in both positions.
  * @throws Refusal forbidden
  */
-export function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable, signer: StepSigner): void {
+export function assertOtherSide(
+  steps: DecisionStepTable[],
+  {place}: DecisionStepTable,
+  signer: {accountId: string | null; name: string | null},
+): void {
   const sides = listLatestApprovalSteps(steps).filter((step) => step.outcome === 'sign' && step.place !== place)
   const isSameSigner = ({signedBy, signedByName}: DecisionStepTable) =>
-    signedBy && signer.accountId ? signedBy === signer.accountId : isSameName(signedByName ?? '', signer.name)
+    signedBy && signer.accountId ? signedBy === signer.accountId : isSameName(signedByName ?? '', signer.name ?? '')
   if (sides.some(isSameSigner)) throw forbidden('decision.problem.bothSides')
 }
 

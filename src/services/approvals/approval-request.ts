@@ -23,7 +23,7 @@ import type {
   SignatureBlock,
   Wording,
 } from '#services/documents'
-import type {DocumentInterestedParties, SignerCheckContext} from '#services/from-paper'
+import type {DocumentInterestedParties, SignerCheckContext} from '#services/signatures'
 import {type Day, type Lang, parseTextIntoBlocks} from '#thai'
 import type {Fact} from '#web'
 import type {RequestFacts} from './facts.ts'

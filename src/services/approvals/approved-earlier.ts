@@ -2,29 +2,34 @@
 // decided, on the date of the signature.
 
 import type {Deps, Tx} from '#core'
-import {conflict} from '#lib'
-import {archiveIssuedDocument, findRegistryNumber, readSignatureLines} from '#services/documents'
+import {conflict, invalid, orNotFound} from '#lib'
+import {archiveIssuedDocument, readSignatureLines} from '#services/documents'
 import {
   assertActionDateNotInFuture,
   commonPaperRecordFields,
+  describeUnlistedSigner,
+  findPeopleNamedInText,
+  isSamePerson,
+  listSigners,
+  loadOfficeNames,
   type PaperDocumentDetails,
+  readStatedCapacity,
   requiredScansField,
-} from '#services/from-paper'
-import type {Day} from '#thai'
-import {mentionsName} from '#thai'
-import {field} from '#web'
+  type StatedSigner,
+  signerCapacityFields,
+  updateSignature,
+  validateSignerPost,
+} from '#services/signatures'
+import {type Day, mentionsName} from '#thai'
 import {supersedeEarlierRequests} from './amendment.actions.ts'
 import {closeApprovalRequest} from './apply-signature.ts'
 import type {ApprovalRouteTemplate} from './approval-request.ts'
 import {listDecisionSteps, listRecordDecisions, updateDecision, updateDecisionStep} from './decision.store.ts'
 import {isSuccessfulDecisionState, loadApprovalKind} from './decision.ts'
-import {loadOfficeNames, withPersonNameOnDate} from './office-names.ts'
-import {listEligibleSigners} from './paper-signers.ts'
 import {compareWithPrintedStep} from './request-signer.ts'
-import {buildSignatureBlockLines} from './signature.ts'
 import {registerApprovedOriginal} from './signed-original.ts'
 import {buildDecisionEvent} from './steps.ts'
-import type {DecisionStepTable, DecisionTable} from './tables.ts'
+import type {DecisionStepRow, DecisionStepTable, DecisionTable} from './tables.ts'
 
 /**
  * The fields of a form that records an approval from paper. The scan is required, because it is the only evidence of
@@ -34,21 +39,21 @@ export const paperApprovalFields = {
   doneOn: commonPaperRecordFields.doneOn,
   paperNumber: commonPaperRecordFields.paperNumber,
   signer: commonPaperRecordFields.signer,
-  signerPost: field.text(200, {label: 'decision.earlier.post', help: 'decision.earlier.postHelp', optional: true}),
+  ...signerCapacityFields,
   scans: requiredScansField,
 }
 
-/**
- * A handwritten signature. `signerPost` is the signer's own position and type of mandate, if they signed on the post
- * holder's behalf.
- */
-type EarlierSignature = {doneOn: Day; signer: string; signerPost?: string | null}
+/** A handwritten signature, as `recordSignature` returns it. */
+type EarlierSignature = StatedSigner & {doneOn: Day; signer: string; signatureId: string}
 
 /**
  * An approval that was signed on paper before the document was entered in Mukda. If two parties sign the document,
  * `firstSide` holds the first party's signature.
  */
-export type PriorPaperApproval = EarlierSignature & {firstSide?: EarlierSignature; paperNumber?: string | null}
+export type PriorPaperApproval = EarlierSignature & {
+  firstSide?: EarlierSignature
+  paperNumber?: string | null
+}
 
 const outcomes = {
   signature: 'sign',
@@ -61,19 +66,19 @@ const endings = {sign: 'approved', note: 'noted', order: 'ordered', approve: 'ap
 
 type Step = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount'>
 
-/**
- * Finds the signer among the people who held the approving position. The entered name may be the person's current name
- * or their name on the date of the signature.
- */
+/** Finds a signer among those who could sign a step, by the name that the person has now or had on that date. */
 async function findSignerByName(
   tx: Tx,
   deps: Deps,
   {office, unitId, matter, amount}: Step,
-  {doneOn, signer}: EarlierSignature,
+  {doneOn, signer}: {doneOn: Day; signer: string},
 ) {
-  const holders = await listEligibleSigners(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, doneOn)
-  const asThen = await Array.fromAsync(holders, (each) => withPersonNameOnDate(deps, tx.db, each, doneOn))
-  return [...holders, ...asThen].find(({name}) => mentionsName(signer, name))
+  const holders = await listSigners(deps, tx.db, {offices: [office], unitId, matter, amount}, doneOn)
+  const named = await findPeopleNamedInText(tx.db, signer, doneOn)
+  return (
+    holders.find(({name}) => mentionsName(signer, name)) ??
+    holders.find((each) => named.length === 1 && named.some((person) => isSamePerson(person, each)))
+  )
 }
 
 /** Returns the id of the first approval route whose final step this signer was authorised to sign. */
@@ -90,22 +95,15 @@ export async function findRouteForSigner(
 }
 
 /**
- * Returns the capacity in which the person signed (in their own position, acting or by delegation) and the title lines
- * printed under the signature. If Mukda has the person's delegation or acting order, the lines are taken from that
- * order.
+ * Builds the capacity and the lines of a signature on a step. If Mukda has the person's delegation or acting order, they
+ * are taken from that order.
  */
-async function buildSignature(tx: Tx, deps: Deps, step: DecisionStepTable, paperSignature: EarlierSignature) {
-  const {capacity = 'holder', mandate = null} = (await findSignerByName(tx, deps, step, paperSignature)) ?? {}
-  const lines = buildSignatureBlockLines(
-    paperSignature.signer,
-    step.office,
-    mandate,
-    await loadOfficeNames(deps, tx.db, step.unitId),
-  )
-  return {
-    capacity,
-    signature: paperSignature.signerPost && !mandate ? lines.toSpliced(1, 0, paperSignature.signerPost) : lines,
-  }
+async function buildBlock(tx: Tx, deps: Deps, step: Step, paper: Omit<EarlierSignature, 'signatureId'>) {
+  const names = await loadOfficeNames(deps, tx.db, step.unitId)
+  const {mandate} = (await findSignerByName(tx, deps, step, paper)) ?? {}
+  const stated = mandate ? {...paper, signerCapacity: mandate.kind, signerPost: mandate.position} : paper
+  const {capacity, lines} = describeUnlistedSigner(stated, step.office, names)
+  return {signature: lines, columns: {capacity, mandateId: mandate?.id ?? null, lines: JSON.stringify(lines)}}
 }
 
 /**
@@ -115,30 +113,21 @@ async function buildSignature(tx: Tx, deps: Deps, step: DecisionStepTable, paper
 export async function recordPriorPaperApproval(
   tx: Tx,
   deps: Deps,
-  {decision, steps}: {decision: DecisionTable; steps: DecisionStepTable[]},
+  {decision, steps}: {decision: DecisionTable; steps: DecisionStepRow[]},
   approval: PriorPaperApproval,
 ): Promise<void> {
   assertActionDateNotInFuture(tx, approval.doneOn)
+  const problems = validateSignerPost(approval)
+  if (problems.length > 0) throw invalid(problems)
   const kind = await loadApprovalKind(deps.modules, decision.matter)
   for (const step of steps) {
     const isLast = step === steps.at(-1)
-    const paperSignature = isLast ? approval : (approval.firstSide ?? approval)
-    const {doneOn: on, signer} = paperSignature
-    const {capacity, signature} = await buildSignature(tx, deps, step, paperSignature)
+    const paper = isLast ? approval : orNotFound(approval.firstSide)
+    const {doneOn: on, signer, signatureId} = paper
+    const {signature, columns} = await buildBlock(tx, deps, step, paper)
+    await updateSignature(tx.db, {id: signatureId}, columns)
     const outcome = outcomes[step.kind]
-    await updateDecisionStep(tx.db, step.id, {
-      state: 'done',
-      since: tx.now,
-      sinceOn: on,
-      outcome,
-      signedByName: signer,
-      capacity,
-      signature: JSON.stringify(signature),
-      signedOn: on,
-      onPaper: 1,
-      recordedAt: tx.now,
-      recordedByName: tx.actor.name,
-    })
+    await updateDecisionStep(tx.db, step.id, {state: 'done', since: tx.now, sinceOn: on, outcome, signatureId})
     const after = {office: step.office, outcome, signedBy: signer, signedOn: on}
     tx.record({...buildDecisionEvent('signed-on-paper', decision), after})
     if (!isLast) continue
@@ -184,11 +173,11 @@ export async function correctPriorPaperApproval(
   const {decision, step} = await requirePriorPaperApproval(tx, record)
   const {doneOn: on} = facts
   const signer = facts.signer ?? step.signedByName ?? ''
-  const lines = readSignatureLines(step.signature ?? '[]')
-  const signerPost = step.capacity === 'holder' && lines.length > 2 ? (lines[1] ?? null) : null
-  const {capacity, signature} = await buildSignature(tx, deps, step, {doneOn: on, signer, signerPost})
-  const signed = {signedByName: signer, capacity, signature: JSON.stringify(signature)}
-  await updateDecisionStep(tx.db, step.id, {...signed, signedOn: on, sinceOn: on})
+  const former = readSignatureLines(step.signature ?? '[]')
+  const stated = step.unverified !== 0 && signer === step.signedByName ? readStatedCapacity(former) : {}
+  const {columns} = await buildBlock(tx, deps, step, {...stated, doneOn: on, signer})
+  await updateSignature(tx.db, {id: step.signatureId ?? ''}, {...columns, signer, doneOn: on})
+  await updateDecisionStep(tx.db, step.id, {sinceOn: on})
   await updateDecision(tx.db, decision, {proposedOn: on, closedOn: on})
   tx.record({
     ...buildDecisionEvent('signed-on-paper', decision),
@@ -211,9 +200,7 @@ export async function archiveCorrectedApproval(
   if (!printed) return
   // Given the issue date, the template renders the document as issued instead of the record's current state.
   const asIssued = {...printed, draw: () => printed.draw(deps, tx.db, decision.subjectId, issued.on)}
-  const number = await findRegistryNumber(tx.db, printed.name, decision.subjectId)
   await archiveIssuedDocument(tx, deps, asIssued, decision.subjectId, {...issued, isSamePaper: true})
-  if (number) await registerApprovedOriginal(tx, deps, decision, {letter: number.letter})
 }
 
 /**

@@ -1,6 +1,15 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import {hasDeparted} from '#services/accounts'
+import {
+  buildSignature,
+  buildSignatureBlockLines,
+  findSigningAuthority,
+  formatOfficePosition,
+  insertSignature,
+  loadOfficeNames,
+  toSignerColumns,
+} from '#services/signatures'
 import type {Day} from '#thai'
 import {applySignature, closeApprovalRequest} from './apply-signature.ts'
 import type {ApprovalSubmissionInput} from './approval-request.ts'
@@ -17,17 +26,22 @@ import {
   saveRequestReadTime,
   updateDecision,
 } from './decision.store.ts'
-import {currentStep, decisionPath, hashRequestContent, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
+import {
+  currentStep,
+  decisionPath,
+  hashRequestContent,
+  listLatestApprovalSteps,
+  loadApprovalKind,
+  requestSignedAct,
+} from './decision.ts'
 import {assertNoDifferences, listRequestDifferences} from './differences.ts'
-import {loadDocumentHeadNames, loadNamesAsOf, loadOfficeNames, loadSubmitterPositionAndUnit} from './office-names.ts'
-import {listEligibleSigners} from './paper-signers.ts'
+import {loadDocumentHeadNames, loadNamesAsOf, loadSubmitterPositionAndUnit} from './office-names.ts'
 import {assertValidSubmissionDate, resolveSubmissionDate} from './proposal-day.ts'
 import {maskRequestReason} from './remarks.ts'
+import {listStepSigners} from './request-signer.ts'
 import {buildApprovalRequest} from './request-wording.ts'
-import {formatOfficePosition} from './signature.ts'
-import {findSigningAuthority} from './signing-authority.ts'
 import {advanceToNextStep, buildDecisionEvent, buildDecisionStep, stepHasEligibleSigner} from './steps.ts'
-import type {DecisionStepTable, DecisionTable} from './tables.ts'
+import type {DecisionStepRow, DecisionStepTable, DecisionTable} from './tables.ts'
 
 /**
  * The input for a new approval request. With `earlier`, the document was already signed on paper, so the request is
@@ -120,11 +134,11 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
  * because it can still be signed on paper.
  * @throws Refusal invalid at `route`
  */
-async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[], proposedOn: Day): Promise<void> {
+async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepRow[], proposedOn: Day): Promise<void> {
   for (const step of steps.filter(({kind}) => kind !== 'opinion')) {
     if (await stepHasEligibleSigner(tx, deps, step, proposedOn)) continue
     const {office, unitId, matter, amount} = step
-    const known = await listEligibleSigners(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, tx.today)
+    const known = await listStepSigners(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, tx.today)
     if (known.length === 0) continue
     const post = formatOfficePosition(office, await loadOfficeNames(deps, tx.db, unitId))
     throw invalidField('route', 'decision.problem.vacant', {post})
@@ -163,7 +177,25 @@ export async function signApprovalRequest(tx: Tx, deps: Deps, id: string, signat
   const signer = await findSigningAuthority(deps, tx.db, tx.actor, found.step)
   if (!signer) throw forbidden()
   if (await hasDeparted(deps, tx.db, signer, tx.today)) throw forbidden('decision.problem.departed')
-  await applySignature(tx, deps, found, signature, {signer, signedOn: tx.today, onPaper: false})
+  const {id: partId, office, unitId} = found.step
+  const lines = buildSignatureBlockLines(
+    signer.name,
+    office,
+    signer.mandate,
+    await loadOfficeNames(deps, tx.db, unitId),
+  )
+  const row = buildSignature(tx, {
+    act: requestSignedAct,
+    subject: 'Decision',
+    subjectId: id,
+    partId,
+    unitId,
+    source: 'screen' as const,
+    doneOn: tx.today,
+    ...toSignerColumns({...signer, id: signer.accountId, office, lines}),
+  })
+  await insertSignature(tx.db, row)
+  await applySignature(tx, deps, found, signature, {signatureId: row.id, accountId: signer.accountId})
 }
 
 /** Lets the proposing office take its request back before it is decided. */
@@ -256,7 +288,7 @@ async function assertAuthorCannotSign(tx: Tx, deps: Deps, decision: DecisionTabl
   for (const step of steps) {
     const {proposedBy} = step
     if (proposedBy === null || proposedBy === tx.actor.accountId) continue
-    const holders = await listEligibleSigners(deps, tx.db, {...step, amount: null, proposedBy: null}, tx.today)
+    const holders = await listStepSigners(deps, tx.db, {...step, amount: null, proposedBy: null}, tx.today)
     if (holders.some(({accountId}) => accountId === proposedBy))
       throw new Refusal('conflict', {key: 'decision.problem.authorSigns', values: {name: decision.proposedByName}})
   }

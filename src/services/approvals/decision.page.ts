@@ -3,9 +3,9 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {DocumentNote} from '#services/documents'
-import type {SignerNotes} from '#services/from-paper'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {lineChatMessagePath} from '#services/notifications'
+import {formatSignerNote, type Signer, type SigningAuthority, signaturePath} from '#services/signatures'
 import {bangkokDay, type Day, daysBetween} from '#thai'
 import {buildFormWidgets, callout, type FormState, formModel, type Panel, pageHead} from '#web'
 import {toBlockViews, toDocumentView} from './approval-request.ts'
@@ -18,12 +18,9 @@ import {
   listLatestApprovalSteps,
   listStepOutcomes,
   parseDecisionContent,
-  signerCorrectionPath,
 } from './decision.ts'
 import {isLongDocument, splitLongDocument} from './long-document.ts'
-import type {EligibleSigner} from './paper-signers.ts'
 import {getSignedRequestId, isRecalledForSignerEdits, type RequestStateAndNames} from './signer-changes.ts'
-import type {AuthorisedApprover} from './signing-authority.ts'
 import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
 export type {VisibleDecision}
@@ -88,17 +85,16 @@ function correctedFacts(decision: VisibleDecision) {
 
 type Route = {
   steps: readonly DecisionStepTable[]
-  able: readonly EligibleSigner[]
+  able: readonly Signer[]
   readable: boolean
-  noteOn: SignerNotes
-  mayCorrectSigner(step: DecisionStepTable): boolean
+  may: DecisionPageData['may']
 }
 
 /**
  * Builds the display rows for a request's approval steps. `able` lists the people who may sign the current step.
  * Signers' comments are shown only to users who may read the request's content.
  */
-function stepItems({steps, able, readable, noteOn, mayCorrectSigner}: Route, today: Day, t: Translate) {
+function stepItems({steps, able, readable, may}: Route, today: Day, t: Translate) {
   return steps
     .filter(({state}) => state !== 'dropped')
     .map((step) => ({
@@ -112,12 +108,16 @@ function stepItems({steps, able, readable, noteOn, mayCorrectSigner}: Route, tod
       capacity: step.capacity && step.capacity !== 'holder' ? t(`decision.capacity.${step.capacity}`) : null,
       signedOn: step.signedOn,
       onPaper: step.onPaper === 1 ? t('decision.onPaperBy', {name: step.recordedByName ?? ''}) : null,
-      signerNote: step.onPaper === 1 ? noteOn(step.signedByName, step.signedOn) : null,
-      correctSigner: mayCorrectSigner(step) ? signerCorrectionPath(step.decisionId, step.id) : null,
+      signerNote: formatSignerNote(step, t),
+      correct: step.onPaper && may.correct.includes(step) ? buildSignatureFormPath(step, 'correction') : null,
+      withdraw: may.withdraw.includes(step) ? buildSignatureFormPath(step, 'withdrawal') : null,
       words: readable ? step.words : null,
       waits: step.state === 'current' ? describeWait(step, able, today, t) : null,
     }))
 }
+
+const buildSignatureFormPath = ({signatureId}: DecisionStepTable, form: string) =>
+  `${signaturePath(signatureId ?? '')}/${form}`
 
 function buildStepBadge(step: DecisionStepTable, t: Translate) {
   if (step.outcome) return {tone: approvalOutcomeBadgeTones[step.outcome], label: t(`decision.outcome.${step.outcome}`)}
@@ -125,7 +125,7 @@ function buildStepBadge(step: DecisionStepTable, t: Translate) {
   return {tone, label: t(`decision.step.${step.state}`)}
 }
 
-function describeWait({sinceOn}: DecisionStepTable, able: readonly EligibleSigner[], today: Day, t: Translate): string {
+function describeWait({sinceOn}: DecisionStepTable, able: readonly Signer[], today: Day, t: Translate): string {
   const count = daysBetween(sinceOn ?? today, today)
   const names = able.map(({name}) => name).join(', ')
   if (names === '') return t('decision.vacantNow')
@@ -173,13 +173,13 @@ export const signatureWidgets = (step: DecisionStepTable, steps: readonly Decisi
 type DecisionPageData = {
   decision: VisibleDecision
   steps: DecisionStepTable[]
-  able: EligibleSigner[]
-  noteOn: SignerNotes
+  able: Signer[]
   /** The capacity in which the user may sign now, or null if the user may not sign. */
-  mine: AuthorisedApprover | null
+  mine: SigningAuthority | null
   /** The oldest request in the user's inbox, offered when the displayed request needs no action from the user. */
   next: {title: string; href: string} | null
-  may: {recall: boolean; record: boolean; addScan: boolean; takeBack: boolean; correctSigner: Route['mayCorrectSigner']}
+  /** `correct` and `withdraw` list the steps whose signatures the user may change. */
+  may: {recall: boolean; record: boolean; correct: DecisionStepTable[]; withdraw: DecisionStepTable[]}
   kindLabel: string
   wordsHelp?: string | undefined
   subjectHref: string | null
@@ -195,15 +195,13 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
   const {decision, steps, able, mine, may, formState} = read
   const step = currentStep(steps)
   const path = decisionPath(decision.id)
-  const items = stepItems(
-    {steps, able, readable: decision.readable, noteOn: read.noteOn, mayCorrectSigner: may.correctSigner},
-    today,
-    t,
-  )
+  const items = stepItems({steps, able, readable: decision.readable, may}, today, t)
+  const scanned = may.correct.at(-1)
   const isCorrection = getSignedRequestId(decision) !== undefined
   const typedOn = bangkokDay(decision.proposedAt)
   const lead = typedOn > decision.proposedOn ? 'decision.leadTypedLater' : 'decision.lead'
-  const lacksScan = decision.readable && read.files.length === 0 && steps.some(({onPaper}) => onPaper === 1)
+  const lacksScan =
+    decision.readable && read.files.length === 0 && steps.some(({onPaper, scans}) => onPaper && scans === '[]')
   const sign = mine && step ? {...signForm(mine, step, read, t), said: items.filter(({who}) => who)} : null
   const content = decision.readable ? parseDecisionContent(decision) : null
   const body = content && isCorrection ? correctedFacts(decision) : content
@@ -249,11 +247,10 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     recall: may.recall ? `${path}/recall` : null,
     correctDate: may.recall ? `${path}/date` : null,
     record: may.record ? `${path}/paper` : null,
-    addScan: may.addScan ? `${path}/scans/new` : null,
-    takeBack: may.takeBack ? `${path}/mistake` : null,
+    addScan: scanned ? buildSignatureFormPath(scanned, 'correction') : null,
     recordNumber: decision.isOwn ? `${path}/number` : null,
     lacksScan,
-    hasScans: read.files.length > 0 || lacksScan || may.addScan,
+    hasScans: read.files.length > 0 || lacksScan || scanned !== undefined,
     print: decision.readable ? `${path}/print` : null,
     files: read.files,
     panels: read.panels,
@@ -264,7 +261,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
 const readEnteredComment = (values: FormState['values']) => [values?.words, values?.reason].flat().find(Boolean)
 
 function signForm(
-  mine: AuthorisedApprover,
+  mine: SigningAuthority,
   step: DecisionStepTable,
   {decision, steps, formState, wordsHelp}: DecisionPageData,
   t: Translate,

@@ -2,6 +2,7 @@ import {z} from 'zod'
 import {type Deps, transact} from '#core'
 import {idPattern, type Message, notFound, pluckIds, Refusal} from '#lib'
 import {listRoutes} from '#services/lists'
+import {addSignatureForm} from '#services/signatures'
 import {
   type Ctx,
   correctionReason,
@@ -21,7 +22,7 @@ import {currentStep, decisionsPath, listStepOutcomes, loadApprovalKinds} from '.
 import {batchSigningRoutes} from './folder.routes.ts'
 import {type InboxListName, type InboxRow, inboxListNames, inboxListPath, inboxPage} from './inbox.page.ts'
 import {countWaitingRequests, listOfficeRequests, listRequestsSignedBy, listWaitingRequests} from './inbox.store.ts'
-import {memorandumNumberRoutes} from './memorandum-number.routes.ts'
+import {loadMemorandumEditor} from './memorandum-number.ts'
 import {paperSignatureRoutes} from './on-paper.routes.ts'
 import {outForSignaturePage} from './out-for-signature.ts'
 import {showRequestPrint} from './print.routes.ts'
@@ -33,8 +34,8 @@ import {
   canRecallRequest,
   createRequestForms,
   loadDecisionFromPath,
+  loadMemorandumRequest,
 } from './request-forms.ts'
-import {signerCorrectionRoutes} from './signer-correction.routes.ts'
 
 const requestPathPattern = `${decisionsPath}/:id`
 
@@ -54,8 +55,9 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     flash: 'decision.said.signed',
   })
   paperSignatureRoutes(form, deps)
-  signerCorrectionRoutes(form, deps)
-  memorandumNumberRoutes(form, deps)
+  addSignatureForm(router, deps, `${requestPathPattern}/number`, async (reading, ctx) =>
+    loadMemorandumEditor(reading, await loadMemorandumRequest(ctx, reading)),
+  )
   async function loadOwnOpenRequest(ctx: Ctx) {
     const decision = await loadDecisionFromPath(ctx, deps)
     return {decision, allowed: canRecallRequest(decision)}

@@ -16,7 +16,7 @@ import {notFound} from '#lib'
 import type {Day} from '#thai'
 import {successfulDecisionStates} from './decision.ts'
 import {ownRequestsCondition} from './own-requests.store.ts'
-import type {DecisionStepTable, DecisionTable} from './tables.ts'
+import type {DecisionStepRow, DecisionStepTable, DecisionTable} from './tables.ts'
 
 const stepsAllowed = (db: Reader, ability: Ability, actions: readonly Action<'DecisionStep'>[]) =>
   db
@@ -91,34 +91,20 @@ export async function lockVisibleDecision({db, ability}: Tx, id: string): Promis
 export const lockDecision = (db: Writer, id: string): Promise<DecisionTable | undefined> =>
   lockRow(db, db.selectFrom('decision').selectAll().where('id', '=', id)).executeTakeFirst()
 
-export const listDecisionSteps = (db: Reader, decisionId: string): Promise<DecisionStepTable[]> =>
-  db
-    .selectFrom('decisionStep')
-    .selectAll()
-    .where('decisionId', '=', decisionId)
-    .orderBy('round')
-    .orderBy('place')
-    .execute()
+/** An SQL flag that is 1 if the joined `signature` was made on paper. */
+export const isOnPaper = sql<number>`case when signature.source <> 'screen' then 1 else 0 end`
 
-/**
- * Lists the names of people without an account who have signed for this step's office, latest first. Only requests
- * visible to the user are searched.
- */
-export async function listPreviousSignerNames(db: Reader, ability: Ability, {office, unitId}: DecisionStepTable) {
-  const rows = await db
-    .selectFrom('decisionStep')
-    .select('signedByName')
-    .where('state', '=', 'done')
-    .where('office', '=', office)
-    .where('signedBy', 'is', null)
-    .$if(office === 'unit-head', (query) => query.where('unitId', '=', unitId))
-    .where(isKnown(db, ability, 'decisionStep.decisionId'))
-    .groupBy('signedByName')
-    .orderBy(({fn}) => fn.max('signedOn'), 'desc')
-    .limit(8)
-    .execute()
-  return rows.flatMap(({signedByName}) => signedByName ?? [])
-}
+/** Selects approval steps with their signatures. */
+export const selectSignedSteps = (db: Reader) =>
+  db
+    .selectFrom('decisionStep as step')
+    .leftJoin('signature', 'signature.id', 'step.signatureId')
+    .selectAll('step')
+    .select(['act', 'signer as signedByName', 'capacity', 'lines as signature', 'doneOn as signedOn', 'scans'])
+    .select(['unverified', 'comparedByName', 'recordedAt', 'recordedByName', isOnPaper.as('onPaper')])
+
+export const listDecisionSteps = (db: Reader, decisionId: string): Promise<DecisionStepTable[]> =>
+  selectSignedSteps(db).where('decisionId', '=', decisionId).orderBy('round').orderBy('place').execute()
 
 /** The remarks given with the latest signature. */
 export const findLastSignerComment = async (db: Reader, decisionId: string): Promise<string | null> =>
@@ -168,13 +154,13 @@ export const selectRequestsNeedingAmendment = (db: Reader) =>
   db.selectFrom('decision').where('toAmendSince', '>', '1900-01-01')
 
 export const insertDecision = (db: Writer, row: DecisionTable) => db.insertInto('decision').values(row).execute()
-export const insertDecisionSteps = (db: Writer, rows: DecisionStepTable[]) =>
+export const insertDecisionSteps = (db: Writer, rows: DecisionStepRow[]) =>
   db.insertInto('decisionStep').values(rows).execute()
 
 export const updateDecision = (db: Writer, row: DecisionTable, changes: Partial<DecisionTable>) =>
   updateRow(db, 'decision', row, changes)
 
-export const updateDecisionStep = (db: Writer, id: string, changes: Partial<DecisionStepTable>) =>
+export const updateDecisionStep = (db: Writer, id: string, changes: Partial<DecisionStepRow>) =>
   db.updateTable('decisionStep').set(changes).where('id', '=', id).execute()
 
 /** Whether the request's record is among the ids that the subquery `subjectIds` selects. */
@@ -207,11 +193,6 @@ export const dropPendingSteps = (db: Writer, decisionId: string) =>
  */
 export const deleteLaterApprovalRounds = (db: Writer, {decisionId, round}: DecisionStepTable) =>
   db.deleteFrom('decisionStep').where('decisionId', '=', decisionId).where('round', '>', round).execute()
-
-export async function findOpenAccountIdByOfficial(db: Reader, officialId: string): Promise<string | null> {
-  const open = db.selectFrom('account').select('id').where('officialId', '=', officialId).where('closedAt', 'is', null)
-  return (await open.executeTakeFirst())?.id ?? null
-}
 
 export const saveRequestReadTime = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
   upsert(db, 'decisionReading', {decisionId, accountId, readAt}, ['decisionId', 'accountId'], {readAt}).execute()
@@ -266,16 +247,14 @@ export const findLastSignedStep = (
   db: Reader,
   {office, matter, unitId}: Pick<DecisionStepTable, 'office' | 'matter' | 'unitId'>,
 ) =>
-  db
-    .selectFrom('decisionStep as step')
+  selectSignedSteps(db)
     .innerJoin('decision', 'decision.id', 'step.decisionId')
-    .select(['step.id', 'step.signedBy', 'step.signedByName'])
     .where('step.state', '=', 'done')
     .where('step.office', '=', office)
     .where('step.matter', '=', matter)
     .$if(office !== 'governor', (query) => query.where('step.unitId', '=', unitId))
     .where('decision.state', '!=', 'withdrawn')
-    .orderBy('step.signedOn', 'desc')
+    .orderBy('doneOn', 'desc')
     .orderBy('step.id', 'desc')
     .limit(1)
     .executeTakeFirst()

@@ -6,7 +6,7 @@ import {type Ability, can, listDeclaredDocuments, type Module} from '#core'
 import {createImmutableJsonReader} from '#lib'
 import {readDocumentBody} from '#services/documents'
 import type {ApprovalKind, ApprovalRequest, DocumentBody, RequestedApproverAction} from './approval-request.ts'
-import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
+import type {DecisionStepRow, DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
 export const decisionsPath = '/decisions'
 export const decisionPath = (id: string): string => `${decisionsPath}/${id}`
@@ -61,7 +61,7 @@ export async function loadApprovalKind(modules: readonly Module[], matter: strin
  * Whether the user may record this step's signature from paper. The signer's front office may do so without a scan, but
  * the submitting office needs a scan.
  */
-export const canRecordPaperSignature = (ability: Ability, decision: DecisionTable, step: DecisionStepTable): boolean =>
+export const canRecordPaperSignature = (ability: Ability, decision: DecisionTable, step: DecisionStepRow): boolean =>
   can(ability, 'record', 'DecisionStep', step) || can(ability, 'record', 'Decision', decision)
 
 type FrozenContent = Pick<ApprovalRequest, 'title' | 'amount' | 'document'>
@@ -121,4 +121,6 @@ export const parseSignedDocumentDifferences = createImmutableJsonReader(
   z.array(z.object({key: z.string(), values: z.record(z.string(), z.union([z.string(), z.number()])).optional()})),
 )
 
-export const signerCorrectionPath = (id: string, stepId: string): string => `${decisionPath(id)}/signers/${stepId}`
+/** The types of the signatures on a request's steps, and of the number on its memorandum. */
+export const requestSignedAct = 'request-signed'
+export const memorandumSignedAct = 'memorandum-signed'

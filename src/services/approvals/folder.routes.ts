@@ -2,7 +2,9 @@
 // with one scan.
 import {approverOffices, type Deps, type Tx} from '#core'
 import {idPattern, invalid, type Problem, Refusal} from '#lib'
+import type {input} from '#services/api'
 import {showCombinedDocuments} from '#services/documents'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {type Ctx, field, formGroup, type Input, type Routes, redirectAfterChange, rowField, translatorFor} from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import type {VisibleDecision} from './decision.page.ts'
@@ -10,21 +12,19 @@ import {decisionById, findVisibleDecision, listDecisionSteps} from './decision.s
 import {batchSigningPath, listStepOutcomes, maxRequestsPerSigningBatch} from './decision.ts'
 import {listRequestDifferences} from './differences.ts'
 import {inboxListPath} from './inbox.page.ts'
-import {loadOfficeNames} from './office-names.ts'
 import {type PaperSignatureInput, recordPaperSignatures} from './on-paper.actions.ts'
 import {
   buildSignatureSection,
+  buildStepSignerWidgets,
   defaultSignerOption,
   listStepsOpenForPaperSignature,
   optionalSignatureFields,
   pickFormFields,
   type StepOpenForPaperSignature,
   scanField,
-  signerWidgets,
 } from './paper-form.ts'
 import {buildApprovalRequestPrintout} from './print.routes.ts'
 import {isSecretRequest} from './secret-request.ts'
-import {formatOfficePosition} from './signature.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 const buildOfficeRows = (keys: readonly string[]) => field.rows({keys, fieldsOf: () => optionalSignatureFields})
@@ -65,10 +65,10 @@ export function batchSigningRoutes(router: Routes, deps: Deps): void {
     elsewhere: ({papers}) => (papers.length === 0 ? nothingChosen : null),
     fields,
     adapt: ({offices}) => ({offices: buildOfficeRows(offices.map(({key}) => key))}),
-    async widgets({papers, offices}, _, ctx) {
+    widgets({papers, offices}) {
       const options = papers.map(({decision}) => ({value: checkboxValue(decision), label: decision.title}))
-      const signers = offices.map((office) => signerWidgets(ctx, deps, office, (part) => rowField(part, office.key)))
-      return Object.assign({papers: {options}}, ...(await Promise.all(signers)))
+      const signers = offices.map(({able, key}) => buildStepSignerWidgets(able, (part) => rowField(part, key)))
+      return Object.assign({papers: {options}}, ...signers)
     },
     values: ({papers, offices}) => ({
       papers: papers.map(({decision}) => checkboxValue(decision)),

@@ -13,9 +13,9 @@ import {
   type SqlCondition,
   visible,
 } from '#core'
-import {selectRequestsNeedingAmendment} from './decision.store.ts'
+import {isOnPaper, selectRequestsNeedingAmendment} from './decision.store.ts'
 import {ownRequestsCondition} from './own-requests.store.ts'
-import type {DecisionStepTable} from './tables.ts'
+import type {DecisionStepRow} from './tables.ts'
 
 export const inboxPageSize = 50
 
@@ -36,7 +36,7 @@ const listColumns = [
 ] as const
 
 /** The pagination condition for steps that began after the step `id`. */
-function begunAfter(where: ExpressionBuilder<Database & {step: DecisionStepTable}, 'step'>, id: string) {
+function begunAfter(where: ExpressionBuilder<Database & {step: DecisionStepRow}, 'step'>, id: string) {
   const last = where.selectFrom('decisionStep as last').where('last.id', '=', id).select('last.since')
   const later = where('step.since', '>', last)
   return where.or([later, where.and([where('step.since', '=', last), where('step.id', '>', id)])])
@@ -116,29 +116,22 @@ export const listOfficeRequests = (db: Reader, ability: Ability, after: string |
     .limit(sql.lit(inboxPageSize + 1))
     .execute()
 
-/** The pagination condition for steps whose signature was recorded before that of the step `id`. */
-function signedBefore(where: ExpressionBuilder<Database & {step: DecisionStepTable}, 'step'>, id: string) {
-  const last = where.selectFrom('decisionStep as last').where('last.id', '=', id).select('last.recordedAt')
-  const before = where('step.recordedAt', '<', last)
-  return where.or([before, where.and([where('step.recordedAt', '=', last), where('step.id', '<', id)])])
-}
-
 /** Lists one page of the approval steps that this user has signed, each with its request, newest first. */
 export const listRequestsSignedBy = (db: Reader, {accountId, ability}: InboxUser, after: string | null) =>
   db
     .selectFrom('decisionStep as step')
     .innerJoin('decision', 'decision.id', 'step.decisionId')
     .select(listColumns)
-    .select(['step.id as stepId', 'step.outcome', 'step.signedOn', 'step.onPaper', 'decision.names'])
+    .innerJoin('signature', 'signature.id', 'step.signatureId')
+    .select(['signature.id as stepId', 'step.outcome', 'doneOn as signedOn', isOnPaper.as('onPaper'), 'decision.names'])
     .where('step.signedBy', '=', accountId)
     .where(({or}) =>
       preventIndexUse(
         or((['read', 'follow'] as const).map((action) => visible(ability, action, 'DecisionStep', 'step'))),
       ),
     )
-    .$if(after !== null, (query) => query.where((where) => signedBefore(where, after ?? '')))
-    .orderBy('step.recordedAt', 'desc')
-    .orderBy('step.id', 'desc')
+    .$if(after !== null, (query) => query.where('step.signatureId', '<', after ?? ''))
+    .orderBy('step.signatureId', 'desc')
     .limit(sql.lit(inboxPageSize + 1))
     .execute()
 

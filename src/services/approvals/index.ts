@@ -23,22 +23,14 @@ export {
   appendAmendmentNumberToTitle,
   buildLabelledDocumentBlocks,
   createSubmittedNameLookup,
-  type DocumentBlock,
-  type DocumentBody,
   documentCell,
   headingBlock,
   linesToBlocks,
   numericCell,
   type SignerCorrection,
   textBlock,
-  toBlockViews,
-  toDocumentView,
 } from './approval-request.ts'
-export {
-  correctPriorPaperApproval,
-  paperApprovalFields,
-  withdrawPriorPaperApproval,
-} from './approved-earlier.ts'
+export {correctPriorPaperApproval, paperApprovalFields, withdrawPriorPaperApproval} from './approved-earlier.ts'
 export {
   replaceOutdatedRequest,
   signApprovalRequest,
@@ -47,12 +39,14 @@ export {
   withdrawReturnedRequest,
 } from './decision.actions.ts'
 export {decisionStateBadge} from './decision.page.ts'
-export {decisionById,
+export {
+  decisionById,
   findLastSignerComment,
   findOpenDecision,
   findVisibleDecision,
   listDecisionSteps,
   listRecordDecisions,
+  selectSignedSteps,
   unarchivedApprovalsQuery,
 } from './decision.store.ts'
 export {
@@ -78,15 +72,13 @@ export {toDocumentBlocks} from './live-blocks.ts'
 export {
   assessDutyWaiverConflictOfInterest,
   assessPlanApprovalConflictOfInterest,
-  buildSigningPolicyForOffices,
   createApprovalSigningPolicyLoader,
-  loadUnitHeadSigningPolicy,
+  findExpectedSignerName,
 } from './office-authority.ts'
-export {loadLetterhead, loadOfficeNames} from './office-names.ts'
+export {loadLetterhead} from './office-names.ts'
 export {recordCurrentStepFromPaper} from './on-paper.actions.ts'
 export type {WaitingDocument} from './out-for-signature.ts'
 export {authoredRequestsCondition, buildRequestRecordIdFilter} from './own-requests.store.ts'
-export {listEligibleSigners, type OfficeHolder, type OfficeHolderQuery} from './paper-signers.ts'
 export {buildMemorandumModel} from './print.page.ts'
 export {resolveSubmissionDate} from './proposal-day.ts'
 export {buildSubmitForApprovalForm, submissionDateField} from './proposal-form.ts'
@@ -98,6 +90,7 @@ export {
   offerRequestSigners,
   type RequestDocument,
 } from './request-document.ts'
+export {listStepSigners} from './request-signer.ts'
 export {
   buildApprovalRequest,
   buildBodyAsSubmitted,
@@ -105,22 +98,10 @@ export {
   requestDocumentName,
 } from './request-wording.ts'
 export {findFormToAdvanceApproval, findFormToCorrectSignature, findPendingSignatureForm} from './resolving-forms.ts'
-export {
-  buildSignatureBlockLines,
-  formatOfficePosition,
-  formatSignerNameLine,
-  type SignatureBlockUnitNames,
-} from './signature.ts'
 export {correctPaperSignatureDate, findPaperApprovalStep} from './signed-day.actions.ts'
 export {buildApprovalScanNotes} from './signed-original.ts'
 export {listPartySignatures, type PartySignature} from './signed-sides.ts'
 export {copyPaperApprovalToNewRequest, withdrawPaperApproval} from './signer-changes.actions.ts'
-export {
-  findOfficeHolderOn,
-  listDocumentSigners,
-  loadDocumentSigning,
-  type SignerQuery,
-} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 export {isBeingCorrected, type TextCorrection} from './text-correction.actions.ts'
 export {withTextCorrection} from './text-correction.routes.ts'
@@ -147,7 +128,10 @@ export const approvals: Module = {
   records: approvalRecordKinds,
   documents: {
     'approval-request': {
-      paper: {'request-signed': async () => (await import('./paper-signature.ts')).requestSignedOnPaperHandler},
+      paper: {
+        'request-signed': async () => (await import('./step-signature.editor.ts')).requestSignatureHandler,
+        'memorandum-signed': async () => (await import('./memorandum-number.ts')).memorandumSignatureHandler,
+      },
     },
   },
   editableRequests: listEditableRequestDocuments,

@@ -1,90 +1,32 @@
 // Determines who was authorised to sign a document. This is checked when a user enters a signature that was made on
 // paper.
 
-import {asUntypedDatabase, type Office, type TableName, translator} from '#core'
-import type {
-  AuthorisedSigner,
-  DocumentInterestedParties,
-  PaperEntryTarget,
-  SignerCheckContext,
-  SigningPolicy,
-} from '#services/from-paper'
+import {asUntypedDatabase, type TableName} from '#core'
+import {
+  buildSigningPolicyForOffices,
+  type DocumentInterestedParties,
+  type PaperEntryTarget,
+  type SignerCheckContext,
+  type SigningPolicy,
+} from '#services/signatures'
 import {addYears} from '#thai'
 import {type DocumentBody, toDocumentView} from './approval-request.ts'
 import {loadApprovalKind} from './decision.ts'
-import {listEligibleSigners} from './paper-signers.ts'
-import {findPrintedOrExpectedSigner} from './request-document.ts'
-import {formatMandatePosition} from './signature.ts'
-import type {AffectedUnitIds} from './signing-authority.ts'
-
-/**
- * Describes a document whose authorised signers are wanted. A delegate counts as authorised only if the delegation
- * covers the document type (`matter`), the `amount` and the `concernedUnits`.
- */
-type AuthorityQuery = {
-  offices: readonly Office[]
-  unitId: string | null
-  matter: string
-  amount?: number | null
-  concernedUnits?: AffectedUnitIds
-  /** The record, if the document is signed through an approval request of the type `matter`. */
-  subjectId?: string
-}
-
-/**
- * Builds the policy on who may sign for a unit in one of the given `offices`, such as governor or unit head. A person
- * qualifies through their position, an account role, an acting order or a delegation.
- */
-export const buildSigningPolicyForOffices = (
-  typing: SignerCheckContext,
-  {offices, unitId, matter, amount = null, concernedUnits, subjectId}: AuthorityQuery,
-): SigningPolicy => ({
-  agencyId: (offices.includes('unit-head') && unitId) || undefined,
-  async holders(day) {
-    const found: AuthorisedSigner[] = []
-    for (const office of new Set(offices)) {
-      const step = {office, unitId: unitId ?? '', matter, amount, concernedUnits, proposedBy: null}
-      for (const holder of await listEligibleSigners(typing, typing.db, step, day)) {
-        const post = holder.mandate
-          ? formatMandatePosition(holder.mandate)
-          : translator('th')(`decision.office.${office}`)
-        found.push({...holder, office, post})
-      }
-    }
-    return found
-  },
-  async findExpectedName(day) {
-    const [office] = offices
-    if (subjectId === undefined || !office || !unitId) return null
-    const document = {offices: [office], unitId, matter, subjectId, day} as const
-    return (await findPrintedOrExpectedSigner(typing, typing.db, document)).name
-  },
-})
-
-/**
- * Builds the signing policy for a document that a unit's head normally signs. The holders of the higher positions in
- * `above` may also sign it.
- */
-export async function loadUnitHeadSigningPolicy(
-  typing: SignerCheckContext,
-  unitId: string,
-  matter: string,
-  above: Office[] = [],
-): Promise<SigningPolicy> {
-  const unit = await typing.db
-    .selectFrom('unit')
-    .leftJoin('unit as parent', 'parent.id', 'unit.parentId')
-    .select(['unit.kind', 'parent.kind as parentKind'])
-    .where('unit.id', '=', unitId)
-    .executeTakeFirst()
-  const offices: Office[] = unit?.kind === 'province' ? ['governor'] : ['unit-head']
-  if ([unit?.kind, unit?.parentKind].includes('provincial-office')) offices.push('head-of-office')
-  return buildSigningPolicyForOffices(typing, {offices: [...offices, ...above], unitId, matter})
-}
+import {findPrintedOrExpectedSigner, type RequestDocument} from './request-document.ts'
 
 /** Returns a memorandum for display, together with the attached document that it submits for signature. */
 export const documentWithAttachments = (document: DocumentBody) =>
   toDocumentView({...document, blocks: [...document.blocks, ...(document.attached ?? [])]})
+
+/** Finds the name that the printout of a document bears in the first of its `offices`, for a policy's `findExpectedName`. */
+export async function findExpectedSignerName(
+  context: SignerCheckContext,
+  {unitId, offices = ['governor'], matter, subjectId, day}: Omit<RequestDocument, 'unitId'> & {unitId: string | null},
+) {
+  if (!unitId) return null
+  const document = {offices: offices.slice(0, 1), unitId, matter, subjectId, day}
+  return (await findPrintedOrExpectedSigner(context, context.db, document)).name
+}
 
 /**
  * Returns a function that loads who may sign a paper document of the type `matter`. These are the final approvers of
@@ -96,14 +38,15 @@ export const createApprovalSigningPolicyLoader =
     const kind = await loadApprovalKind(typing.modules, matter)
     const offices = kind.routes.flatMap(({steps}) => steps.at(-1)?.office ?? [])
     const drawn = await kind.draw(typing.db, subjectId, undefined, true)
+    const query = {
+      offices: [...new Set(offices)],
+      matter,
+      unitId: drawn?.unitId ?? unitId,
+      amount: drawn?.amount ?? null,
+    }
     return {
-      ...buildSigningPolicyForOffices(typing, {
-        offices,
-        matter,
-        subjectId,
-        unitId: drawn?.unitId ?? unitId,
-        amount: drawn?.amount ?? null,
-      }),
+      ...buildSigningPolicyForOffices(typing, query),
+      findExpectedName: (day) => findExpectedSignerName(typing, {...query, subjectId, day}),
       ...(drawn && {document: documentWithAttachments(drawn.document), ...(await kind.stake?.(typing, subjectId))}),
     }
   }
@@ -139,7 +82,7 @@ type Plan = {subject: string; table: TableName; id: string}
  */
 async function hadSignatureWithdrawn({db, clock}: SignerCheckContext, {subject, table, id}: Plan): Promise<boolean> {
   const withdrawn = await db
-    .selectFrom('paperRecord as entry')
+    .selectFrom('signature as entry')
     .leftJoin('decision', 'decision.id', 'entry.subjectId')
     .select(({fn}) => ['withdrawnOn', fn.coalesce('decision.subjectId', 'entry.subjectId').as('planId')])
     .where((where) => where('entry.subject', '=', subject).or('decision.subject', '=', subject))

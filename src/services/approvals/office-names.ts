@@ -1,21 +1,13 @@
 // Provides the names of the office and its units as they are printed on documents.
 import {type Deps, type Reader, type Role, recordKinds, type Tx, translator} from '#core'
-import {readSetting} from '#services/settings'
+import {
+  findUnitRecordKind,
+  formatOfficePosition,
+  loadOfficeNames,
+  type SignatureBlockUnitNames,
+} from '#services/signatures'
 import type {Day} from '#thai'
 import type {ApprovalKind} from './approval-request.ts'
-import {formatOfficePosition, type SignatureBlockUnitNames} from './signature.ts'
-
-export async function loadOfficeNames(
-  {modules, clock}: Pick<Deps, 'modules' | 'clock'>,
-  db: Reader,
-  unitId: string,
-  on?: Day | null,
-): Promise<SignatureBlockUnitNames> {
-  const former = on ? await unitRecord(modules)?.formerNames?.(db, [unitId], on) : undefined
-  const unit = former?.get(unitId) ?? (await unitRecord(modules)?.names?.(db, [unitId], 'th'))?.get(unitId) ?? ''
-  const unitHead = await unitRecord(modules)?.headTitle?.(db, unitId, unit)
-  return {office: await readSetting(db, 'office.name', clock.today()), unit, ...(unitHead && {unitHead})}
-}
 
 /**
  * Returns a unit's name for the letterhead (ส่วนราชการ), optionally as of a date. A group is named together with its
@@ -27,7 +19,7 @@ export async function loadLetterhead(
   unitId: string,
   on?: Day,
 ): Promise<string> {
-  const head = (await unitRecord(modules)?.letterheads?.(db, [unitId], on))?.get(unitId)
+  const head = (await findUnitRecordKind(modules)?.letterheads?.(db, [unitId], on))?.get(unitId)
   // The unit's recorded history may start after the date `on`. If there is no name for that date, use the current name.
   return head || (on ? loadLetterhead({modules}, db, unitId) : '')
 }
@@ -99,19 +91,3 @@ export async function loadNamesAsOf(
     }
   return then
 }
-
-/** Returns the person with the name that they had on a date. */
-export async function withPersonNameOnDate<Person extends {name: string; officialId?: string | null}>(
-  deps: Pick<Deps, 'modules'>,
-  db: Reader,
-  person: Person,
-  day: Day,
-): Promise<Person> {
-  const {officialId, name} = person
-  if (!officialId) return person
-  const former = await recordKinds(deps).get('Official')?.formerNames?.(db, [officialId], day)
-  return {...person, name: former?.get(officialId) ?? name}
-}
-
-const unitRecord = (modules: Deps['modules']) =>
-  modules.map((module) => module.records?.Unit).find((record) => record?.names)

@@ -1,27 +1,24 @@
-// The forms for signatures on paper: recording them, adding a scan, and taking back what was recorded wrongly.
+// The form that records the signatures on the slip of an approval request.
 import {can, type Deps} from '#core'
-import {conflict, forbidden, invalidField} from '#lib'
-import {canEnterRegistryNumber, listDuplicateRegistryNumberQuestions} from '#services/documents'
-import {listFileViewsForUser} from '#services/files'
-import {buildScanOptions, mistakenlyAttachedScansField} from '#services/from-paper'
+import {invalidField} from '#lib'
+import {listDuplicateRegistryNumberQuestions} from '#services/documents'
 import type {Day} from '#thai'
-import {type Ctx, correctionReason, field, rowField, translatorFor} from '#web'
+import {type Ctx, rowField, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {defaultApprovalFormValues, signatureWidgets} from './decision.page.ts'
 import {listDecisionSteps, lockDecision} from './decision.store.ts'
 import {decisionPath, isSuccessfulDecisionState, listLatestApprovalSteps, loadApprovalKinds} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
-import {addRequestScan, canAddRequestScan, type PaperSignatureInput, recordPaperSignatures} from './on-paper.actions.ts'
+import {type PaperSignatureInput, recordPaperSignatures} from './on-paper.actions.ts'
 import {
   buildLaterApproverFields,
   buildSignatureSection,
+  buildStepSignerWidgets,
   defaultSignerOption,
   listStepsOpenForPaperSignature,
   paperSignatureFields,
   pickFormFields,
   type StepOpenForPaperSignature,
-  scanField,
-  signerWidgets,
 } from './paper-form.ts'
 import {isNumberEntered} from './record-numbering.ts'
 import {
@@ -31,7 +28,7 @@ import {
   type RequestForms,
 } from './request-forms.ts'
 import {buildRequestDifferencesNotice} from './request-warnings.ts'
-import {listWithdrawableSignatures, withdrawStepSignature} from './signature-withdrawal.actions.ts'
+import {canEnterRegistryNumber} from './signed-original.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 const requestPathPattern = decisionPath(':id')
@@ -49,15 +46,13 @@ const findLastSignatureDate = ({signedOn, later}: {signedOn: Day; later: {signed
 
 export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
   const guarded = buildGuardedApprovalFormOptions(deps)
-  async function load(ctx: Ctx) {
-    const decision = await loadDecisionFromPath(ctx, deps)
-    return {decision, steps: await listDecisionSteps(deps.db, decision.id), ability: ctx.state.caller.ability}
-  }
   form('paper', {
     ...guarded,
     path: `${requestPathPattern}/paper`,
     async load(ctx: Ctx) {
-      const {decision, steps, ability} = await load(ctx)
+      const {ability} = ctx.state.caller
+      const decision = await loadDecisionFromPath(ctx, deps)
+      const steps = await listDecisionSteps(deps.db, decision.id)
       const stops = await listStepsOpenForPaperSignature(deps, ability, decision, steps)
       const needsScan = stops.some(({step}) => !can(ability, 'record', 'DecisionStep', step))
       const reachesLastStep = stops.at(-1)?.step.id === listLatestApprovalSteps(steps).at(-1)?.id
@@ -75,16 +70,15 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
       ...(!takesNumber && {letter: null}),
       ...(!printed && !numbering && {signerChanges: null}),
     }),
-    async widgets({decision, steps, stops, needsScan, numbering}, t, ctx) {
+    async widgets({decision, steps, stops, needsScan, numbering}, t) {
       const help = (await loadApprovalKinds(deps.modules)).get(decision.matter)?.remarks?.help
-      const offices = stops.map(async (stop) => {
+      const offices = stops.map((stop) => {
         const named = stepFieldNamer(stops, stop.step)
         const {outcome, returnTo} = signatureWidgets(stop.step, steps, t)
-        const signer = await signerWidgets(ctx, deps, stop, named)
         // Only the first approver's decision is required. The approvers after them may not have signed yet.
         const optional = stop !== stops[0]
         return {
-          ...signer,
+          ...buildStepSignerWidgets(stop.able, named),
           [named('outcome')]: {...outcome, optional},
           [named('returnTo')]: returnTo,
           [named('words')]: help ? {help} : {},
@@ -93,7 +87,7 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
       const scan = needsScan ? {optional: false} : {help: 'decision.paper.scanLater'}
       const label = numbering && {label: 'decision.paper.scanWithDocument'}
       const own = await numbering?.widgets?.(deps, decision.subjectId, t)
-      return Object.assign({scan: {...scan, ...label}}, own, ...(await Promise.all(offices)))
+      return Object.assign({scan: {...scan, ...label}}, own, ...offices)
     },
     values: ({stops}) =>
       Object.assign(
@@ -166,59 +160,5 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
       await numbering.issue(tx, deps, decision.subjectId, {...input, signedOn: findLastSignatureDate(input)})
     },
     flash: 'decision.said.recorded',
-  })
-  form('addScan', {
-    path: `${requestPathPattern}/scans/new`,
-    postTo: `${requestPathPattern}/scans`,
-    async load(ctx: Ctx) {
-      const {decision, steps, ability} = await load(ctx)
-      if (!canAddRequestScan(ability, decision, steps)) throw forbidden()
-      return {decision}
-    },
-    fields: {
-      scan: field.file(scanField),
-      wrongScans: mistakenlyAttachedScansField,
-      reason: field.textarea(2000, {...correctionReason.widget, optional: true}),
-    },
-    async widgets({decision}, t, ctx) {
-      const files = await listFileViewsForUser(
-        deps,
-        ctx.state.caller.ability,
-        {subject: 'Decision', id: decision.id},
-        t,
-      )
-      const choice = buildScanOptions(decision.readable ? files.filter(({href}) => href) : [])
-      return {wrongScans: choice, reason: choice && {}}
-    },
-    run: (tx, {decision}, input) => addRequestScan(tx, deps, decision.id, input),
-  })
-  form('mistake', {
-    ...guarded,
-    path: `${requestPathPattern}/mistake`,
-    async load(ctx: Ctx) {
-      const {decision, steps, ability} = await load(ctx)
-      const signed = listWithdrawableSignatures(ability, decision, steps)
-      return {decision, signed, allowed: signed.length > 0}
-    },
-    async requireOpen({decision: {state, matter}, allowed}) {
-      const kind = (await loadApprovalKinds(deps.modules)).get(matter)
-      if (allowed && state !== 'open' && !kind?.reopen) throw conflict('decision.problem.tookEffect')
-    },
-    fields: {
-      stepId: field.reference({kind: 'radios', label: 'decision.mistake.step', help: 'decision.mistake.stepHelp'}),
-      reason: field.textarea(2000, {label: 'decision.mistake.reason', rows: 2}),
-    },
-    widgets: ({signed}, t) => ({
-      stepId: {
-        options: signed.map(({id, office, outcome, signedByName, signedOn}) => ({
-          value: id,
-          label: `${t(`decision.office.${office}`)}: ${t(`decision.outcome.${outcome}`)}`,
-          help: t('decision.mistake.recorded', {name: signedByName ?? '', day: signedOn ?? ''}),
-        })),
-      },
-    }),
-    values: ({signed}) => ({stepId: signed.at(-1)?.id}),
-    run: (tx, {decision}, input, {version}) => withdrawStepSignature(tx, deps, decision.id, {...input, version}),
-    redirect: (_, {decision}) => `${decisionPath(decision.id)}/paper`,
   })
 }

@@ -1,16 +1,20 @@
 // The form in which signatures on paper are recorded: a part for each office, and one scan.
 
-import {type Ability, type Deps, mandateKinds} from '#core'
-import {signedOriginalFields, signedPaperFieldOptions} from '#services/documents'
-import {isSameName} from '#thai'
-import {type Ctx, type FormModel, field, translatorFor} from '#web'
+import type {Ability, Deps} from '#core'
+import {
+  buildCapacityWidgets,
+  buildSignerWidget,
+  optionalSignerField,
+  type Signer,
+  signedPaperFieldOptions,
+  signerCapacityFields,
+  signerChangesField,
+} from '#services/signatures'
+import {type FormModel, field} from '#web'
 import {optionalChoice} from '#web/fields'
 import {signatureFields} from './decision.fields.ts'
-import {listPreviousSignerNames} from './decision.store.ts'
 import {allStepOutcomes, canRecordPaperSignature, currentStep, listLatestApprovalSteps} from './decision.ts'
-import {unlistedSignerOption} from './on-paper.actions.ts'
-import {type EligibleSigner, listSignersSinceStepBegan} from './paper-signers.ts'
-import {findPrintedSignerId} from './request-signer.ts'
+import {findPrintedSignerId, listStepSigners} from './request-signer.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 export const scanField = {
@@ -19,24 +23,7 @@ export const scanField = {
   help: 'decision.paper.scanHelp',
 }
 
-/**
- * The fields that identify the signer. Name, capacity and position are read only if the signer is not chosen from the
- * list.
- */
-export const signerFields = {
-  signer: field.reference({kind: 'radios', label: 'decision.paper.signer', optional: true}),
-  signerName: field.text(200, {label: 'decision.paper.signerName', optional: true}),
-  signerCapacity: field.select(['holder', ...mandateKinds], 'decision.capacity', {
-    label: 'decision.paper.signerCapacity',
-    optional: true,
-    blank: null,
-  }),
-  signerPost: field.text(200, {
-    label: 'decision.paper.signerPost',
-    help: 'decision.paper.signerPostHelp',
-    optional: true,
-  }),
-}
+const signerFields = {signer: optionalSignerField, ...signerCapacityFields}
 
 /**
  * The form fields for an approver who may not have signed yet. If the date is left empty, no signature is recorded for
@@ -74,7 +61,7 @@ export const paperSignatureFields = {
   later: buildLaterApproverFields([]),
   letter: field.text(120, signedPaperFieldOptions.number),
   scan: field.file({...scanField, optional: true}),
-  signerChanges: signedOriginalFields.signerChanges,
+  signerChanges: signerChangesField,
 }
 
 /**
@@ -82,7 +69,7 @@ export const paperSignatureFields = {
  * It includes anyone who had that authority at some time since the request reached its current approver. `printedId` is
  * the signer whom the latest printout named.
  */
-export type StepOpenForPaperSignature = {step: DecisionStepTable; able: EligibleSigner[]; printedId: string | null}
+export type StepOpenForPaperSignature = {step: DecisionStepTable; able: Signer[]; printedId: string | null}
 
 /**
  * Lists the approval steps for which the user can enter a paper signature. The list starts at the current step and
@@ -99,7 +86,7 @@ export async function listStepsOpenForPaperSignature(
   const stops: StepOpenForPaperSignature[] = []
   if (!current) return stops
   for (const step of listLatestApprovalSteps(steps).filter(({place}) => place >= current.place)) {
-    const able = await listSignersSinceStepBegan(deps, deps.db, {...step, sinceOn: current.sinceOn}, deps.clock.today())
+    const able = await listStepSigners(deps, deps.db, step, {since: current.sinceOn ?? deps.clock.today()})
     if (step !== current && step.kind === 'opinion' && able.length === 0) continue
     if (!canRecordPaperSignature(ability, decision, step)) break
     stops.push({step, able, printedId: await findPrintedSignerId(deps.db, step, decision.subjectId)})
@@ -107,48 +94,27 @@ export async function listStepsOpenForPaperSignature(
   return stops
 }
 
-/**
- * Builds the form controls for choosing who signed an approval step on paper. `named` converts a base name, such as
- * 'signer', to the field's name in the form.
- */
-export async function signerWidgets(
-  ctx: Ctx,
-  {db}: Deps,
-  {step, able}: Pick<StepOpenForPaperSignature, 'step' | 'able'>,
-  named: (part: string) => string,
-) {
-  const t = translatorFor(ctx)
-  const earlier = await listPreviousSignerNames(db, ctx.state.caller.ability, step)
-  const suggestions = earlier.filter((each) => !able.some(({name}) => isSameName(name, each)))
-  const listed = able.map(({id, name, capacity, mandate}) => ({
-    value: id,
-    label: name,
-    ...(capacity !== 'holder' && {help: `${mandate?.position ?? ''} ${t(`decision.capacity.${capacity}`)}`}),
-  }))
-  return {
-    [named('signer')]: {
-      options: [...listed, {value: unlistedSignerOption, label: t('decision.paper.typed')}],
-      optional: false,
-    },
-    [named('signerName')]: {optional: false, suggestions},
-    [named('signerCapacity')]: {optional: false},
-  }
+/** Builds the widgets that choose who signed a step. `named` converts a base name to the field's name in the form. */
+export function buildStepSignerWidgets(able: readonly Signer[], named: (part: string) => string) {
+  const signer = buildSignerWidget(
+    able.map((each) => ({...each, choice: each.id})),
+    true,
+  )
+  return {...buildCapacityWidgets(signer, named), [named('signer')]: {...signer, optional: false}}
 }
 
-/**
- * Returns the preselected signer option: the only eligible signer, manual entry if there is none, and among several the
- * one who was printed, or else null.
- */
+/** Returns the preselected signer: the only one, or among several the one who was printed. */
 export const defaultSignerOption = ({able, printedId}: Omit<StepOpenForPaperSignature, 'step'>) =>
-  able.length > 1 ? (able.find(({id}) => id === printedId)?.id ?? null) : (able[0]?.id ?? unlistedSignerOption)
-
-const typedParts = ['signerName', 'signerCapacity', 'signerPost']
+  able.find(({id}) => able.length === 1 || id === printedId)?.id ?? null
 
 /** Builds the view model for one signer's section of the form that records signatures made on paper. */
-export function buildSignatureSection({list}: FormModel, title: string, named: (part: string) => string) {
-  const of = (parts: string[]) => ({list: list.filter(({name}) => parts.some((part) => named(part) === name))})
-  return {title, who: of(['signer']), typed: of(typedParts), what: of(['signedOn', 'outcome', 'returnTo', 'words'])}
-}
+export const buildSignatureSection = (form: FormModel, title: string, named: (part: string) => string) => ({
+  title,
+  fields: pickFormFields(
+    form,
+    ...[...Object.keys(optionalSignatureFields), ...Object.keys(signatureFields)].map(named),
+  ),
+})
 
 export const pickFormFields = ({list}: FormModel, ...wanted: string[]) => ({
   list: list.filter(({name}) => wanted.includes(name)),

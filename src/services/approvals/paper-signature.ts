@@ -1,102 +1,87 @@
-// Handles approval requests that were signed on paper. Their signatures go through the same checks, and into the same
-// register, as all other signatures recorded from paper.
-import type {Deps, Tx} from '#core'
+// The checks of a signature that is copied from the slip of an approval request, when it is recorded or corrected.
+
+import {type Ability, can} from '#core'
 import {
-  type AuthorisedSigner,
-  buildSignerCheckContext,
   type DocumentInterestedParties,
   hasInterestInDocument,
-  type PaperActionHandler,
-  recordSignatureWithoutPageNotice,
+  identifySigner,
   type SignerCheckContext,
   type SigningPolicy,
-} from '#services/from-paper'
-import type {Day} from '#thai'
-import {decisionById} from './decision.store.ts'
-import {listDiscreetMatters, loadApprovalKind, loadApprovalKinds, parseDecisionContent} from './decision.ts'
+  type StatedSigner,
+  validateSignerPost,
+} from '#services/signatures'
+import {type Day, mentionsName} from '#thai'
+import {loadApprovalKind, parseDecisionContent} from './decision.ts'
 import {documentWithAttachments} from './office-authority.ts'
-import {listEligibleSigners} from './paper-signers.ts'
-import type {DecisionStepTable, DecisionTable} from './tables.ts'
-
-export const requestSignedOnPaperHandler: PaperActionHandler = {
-  label: 'decision.earlier.act',
-  subject: 'Decision',
-  labelOf: async ({db, modules}, id) =>
-    (await loadApprovalKinds(modules)).get((await decisionById(db, id))?.matter ?? '')?.label,
-  // Omit the title if the request belongs to a confidential module, because the governor's front office also sees these
-  // titles.
-  async titleOf({db, modules}, {subjectId}) {
-    const {title, matter = ''} = (await decisionById(db, subjectId)) ?? {}
-    return listDiscreetMatters(modules).includes(matter) ? undefined : title
-  },
-}
+import {listStepSigners} from './request-signer.ts'
+import type {DecisionStepRow, DecisionTable} from './tables.ts'
 
 export async function loadRequestConflictsOfInterest(
-  tx: Tx,
-  deps: Deps,
+  context: SignerCheckContext,
   decision: DecisionTable,
 ): Promise<DocumentInterestedParties> {
-  const kind = await loadApprovalKind(deps.modules, decision.matter)
-  const stake = (await kind.stake?.(buildSignerCheckContext(tx, deps), decision.subjectId)) ?? {}
-  return {...stake, isOwnMatter: hasInterestInDocument(tx.actor, stake)}
+  const kind = await loadApprovalKind(context.modules, decision.matter)
+  const stake = (await kind.stake?.(context, decision.subjectId)) ?? {}
+  return {...stake, isOwnMatter: hasInterestInDocument(context.actor, stake)}
 }
 
 /**
- * Builds the rules on who may sign an approval step on paper. Conflict-of-interest checks are relaxed for two kinds of
- * step that decide nothing: giving an opinion, and the submitter signing as one of the document's parties.
+ * Builds the rules on who may sign an approval step on paper, with what a second person compares. `step` has the outcome
+ * that was signed. Conflict-of-interest checks are relaxed for two kinds of step that decide nothing: giving an opinion,
+ * and the submitter signing as one of the document's parties.
  */
-export function buildApprovalStepSigningPolicy(
-  typing: SignerCheckContext,
-  step: DecisionStepTable,
+export async function loadStepSigningPolicy(
+  context: SignerCheckContext,
+  decision: DecisionTable,
+  step: DecisionStepRow,
   stake: DocumentInterestedParties,
-): SigningPolicy {
-  const {office, kind, proposedBy, unitId} = step
+): Promise<SigningPolicy> {
+  const {office, kind, proposedBy, unitId, outcome, words} = step
+  const {remarks} = await loadApprovalKind(context.modules, decision.matter)
   const decides = kind !== 'opinion' && !(kind === 'signature' && proposedBy === null)
   return {
     ...stake,
     ...(!decides && {allowsTypist: true, concerned: [], listed: []}),
     agencyId: office === 'unit-head' ? unitId : undefined,
+    signsFor: {office, unitId},
     holders: async (day) =>
-      (await listEligibleSigners(typing, typing.db, step, day)).map((each) => ({...each, office})),
+      (await listStepSigners(context, context.db, step, day)).map((each) => ({...each, choice: each.id})),
+    facts: [
+      {label: `decision.office.${office}`, value: {key: `decision.outcome.${outcome}`}, isPublic: true},
+      {label: 'decision.record', value: decision.title, isPublic: true},
+      ...(kind === 'opinion' ? [] : (stake.facts ?? [])),
+      ...(words && !remarks ? [{label: 'decision.paper.words', value: words}] : []),
+    ],
+    document: documentWithAttachments(parseDecisionContent(decision)),
+    // Giving an opinion, or rejecting or returning the request, puts nothing into effect.
+    alert: outcome === 'approve' ? stake.alert : undefined,
   }
 }
 
-/**
- * Who signed an approval step, and who has a personal interest in the request (`stake`). `signer` has an `id` if the
- * person was picked from the list of authorised signers rather than typed in.
- */
-type SignatureDetails = {signer: {name: string} | AuthorisedSigner; stake: DocumentInterestedParties; field?: string}
+type SignedStep = {decision: DecisionTable; step: DecisionStepRow; power: SigningPolicy}
 
-export async function registerStepSignature(
-  tx: Tx,
-  deps: Deps,
-  decision: DecisionTable,
-  step: DecisionStepTable & {signedOn: Day},
-  {signer, stake, field = 'signer'}: SignatureDetails,
-): Promise<void> {
-  const {id: partId, office, outcome, words, signedOn: doneOn, unitId} = step
-  const {remarks} = await loadApprovalKind(deps.modules, decision.matter)
-  const facts = [
-    {label: `decision.office.${office}`, value: {key: `decision.outcome.${outcome}`}, isPublic: true},
-    {label: 'decision.record', value: decision.title, isPublic: true},
-    ...(step.kind === 'opinion' ? [] : (stake.facts ?? [])),
-    ...(words && !remarks ? [{label: 'decision.paper.words', value: words}] : []),
-  ]
-  // Raise the alert about this paper signature only if the signer approved the request. Giving an opinion, or rejecting
-  // or returning the request, puts nothing into effect.
-  const alert = outcome === 'approve' ? stake.alert : undefined
-  const document = documentWithAttachments(parseDecisionContent(decision))
-  const power = {
-    ...buildApprovalStepSigningPolicy(buildSignerCheckContext(tx, deps), step, stake),
-    facts,
-    document,
-    alert,
-  }
-  const holder = 'id' in signer ? {...signer, office} : undefined
-  const paper = {doneOn, signer: signer.name, paperNumber: null}
-  await recordSignatureWithoutPageNotice(tx, deps, 'request-signed', {subjectId: decision.id, partId, unitId}, paper, {
-    power,
+/**
+ * Identifies the stated signer of a step, and lists what is wrong with the statement.
+ * @returns `needsScan` if the signature has no other proof: its typist belongs to the submitting office, or the signer is
+ * not listed
+ */
+export async function checkStepSigner(
+  context: SignerCheckContext,
+  ability: Ability,
+  {decision, step, power}: SignedStep,
+  stated: StatedSigner,
+  day: Day,
+) {
+  const {signer} = stated
+  const {holder, problem} = signer
+    ? await identifySigner(context, power, signer, day)
+    : {problem: {key: 'decision.problem.noSigner'}}
+  const own = [context.actor.name, ...(step.proposedBy === null ? [] : [decision.proposedByName])]
+  const isOwnName = !holder && own.some((name) => mentionsName(signer ?? '', name))
+  const message = isOwnName ? {key: 'decision.problem.ownName'} : problem
+  return {
     holder,
-    field,
-  })
+    problems: [...(message ? [{field: 'signer', message}] : []), ...(holder ? [] : validateSignerPost(stated))],
+    needsScan: !can(ability, 'record', 'DecisionStep', step) || (!holder && !message),
+  }
 }

@@ -5,12 +5,11 @@
 // repeats the request's subject because it may start on a new page.
 
 import {buildQrCodeDataUrl, readSignatureLines} from '#services/documents'
+import {formatOfficePosition, type SignatureBlockUnitNames, type Signer} from '#services/signatures'
 import {formatDay} from '#thai'
 import {type DocumentBlock, type DocumentBody, linesToBlocks, toBlockViews, toDocumentView} from './approval-request.ts'
 import {decisionPath, listLatestApprovalSteps, parseDecisionContent, parseNamesAtSubmission} from './decision.ts'
-import type {EligibleSigner} from './paper-signers.ts'
 import {buildExpectedSignature} from './request-signer.ts'
-import {formatOfficePosition, type SignatureBlockUnitNames} from './signature.ts'
 import {findSigningSnapshot} from './signed-snapshot.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
@@ -38,7 +37,7 @@ type PrintPageData = {
   decision: DecisionTable
   steps: readonly DecisionStepTable[]
   /** Who may sign, by the id of the step. The expected signer comes first. */
-  signers: ReadonlyMap<string, EligibleSigner[]>
+  signers: ReadonlyMap<string, Signer[]>
   names: SignatureBlockUnitNames
   from: string
   origin: string
@@ -135,7 +134,7 @@ export const buildMemorandumModel = ({title, day, to, from, document, letter = n
   document: toDocumentView(document),
 })
 
-function buildSlipEntry(step: DecisionStepTable, names: SignatureBlockUnitNames, signer?: EligibleSigner) {
+function buildSlipEntry(step: DecisionStepTable, names: SignatureBlockUnitNames, signer?: Signer) {
   const signed = step.state === 'done'
   return {
     post: formatOfficePosition(step.office, names),

@@ -11,6 +11,7 @@ import {
   showCombinedDocuments,
   showDocumentWithStationery,
 } from '#services/documents'
+import {loadOfficeNames, type Signer} from '#services/signatures'
 import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
 import type {VisibleDecision} from './decision.page.ts'
 import {
@@ -21,8 +22,7 @@ import {
   parseNamesAtSubmission,
 } from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
-import {loadLetterhead, loadOfficeNames} from './office-names.ts'
-import type {EligibleSigner} from './paper-signers.ts'
+import {loadLetterhead} from './office-names.ts'
 import {requestPrintPage} from './print.page.ts'
 import {loadRedactedApprovalSteps} from './remarks.ts'
 import {listPostDecisionNotes, loadMemorandumRequest} from './request-forms.ts'
@@ -65,7 +65,7 @@ export async function buildApprovalRequestPrintout(ctx: Ctx, deps: Deps, decisio
   const now = await loadOfficeNames(deps, deps.db, unitId)
   const steps = await loadRedactedApprovalSteps(deps, ctx.state.caller.ability, decision, translator('th'))
   const kind = (await loadApprovalKinds(deps.modules)).get(matter)
-  const signers = new Map<string, EligibleSigner[]>()
+  const signers = new Map<string, Signer[]>()
   for (const step of state === 'open' ? listLatestApprovalSteps(steps) : []) {
     if (step.state === 'done') continue
     const expected = await listExpectedSigners(deps, deps.db, step, parseQueryParams(ctx).signer)
@@ -113,7 +113,7 @@ export async function buildApprovalRequestPrintout(ctx: Ctx, deps: Deps, decisio
     memo.model.attached = []
     sheets.push(...[clean].flat())
   }
-  const linkFor = ({id: signerId, name}: EligibleSigner): DocumentNote => ({
+  const linkFor = ({id: signerId, name}: Signer): DocumentNote => ({
     text: translatorFor(ctx)('print.forSigner', {name}),
     href: `${decisionPath(id)}/print?signer=${signerId}`,
   })

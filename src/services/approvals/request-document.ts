@@ -5,27 +5,22 @@ import {
   buildSignerLinks,
   type DocumentNote,
   type DocumentSigner,
+  type DocumentSignerQuery,
   findPrintedBlockSignerId,
+  loadDocumentSigning,
   nullIfRefused,
   offerSignerLinks,
 } from '#services/documents'
+import type {SignerDeps} from '#services/signatures'
 import {type Ctx, parseQueryParams} from '#web'
 import {listDecisionSteps, listRecordDecisions} from './decision.store.ts'
 import {canRecordPaperSignature, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
-import {loadOfficeNames} from './office-names.ts'
-import {
-  buildExpectedSignature,
-  findPreviousSigner,
-  listExpectedSigners,
-  notePrintedSigner,
-  toDraftChoiceKind,
-} from './request-signer.ts'
-import {listDocumentSigners, type SignerDeps, type SignerQuery} from './signers.ts'
+import {findPreviousSigner, listExpectedSigners, notePrintedSigner, toDraftChoiceKind} from './request-signer.ts'
 
 /** `matter` is the type of approval request, and `subjectId` is the ID of the record that is submitted. */
 type RequestAddress = {matter: string; subjectId: string}
 
-export type RequestDocument = SignerQuery & RequestAddress
+export type RequestDocument = DocumentSignerQuery & RequestAddress
 
 /** Loads the last step of the document's open request and its signers, unless there is none or nobody may sign. */
 async function loadPendingStep(deps: SignerDeps, db: Reader, {matter, subjectId}: RequestAddress, chosenId?: string) {
@@ -35,11 +30,7 @@ async function loadPendingStep(deps: SignerDeps, db: Reader, {matter, subjectId}
   const step = request && listLatestApprovalSteps(await listDecisionSteps(db, request.id)).at(-1)
   if (!request || !step) return undefined
   const eligible = await listExpectedSigners(deps, db, step, chosenId)
-  const names = await loadOfficeNames(deps, db, step.unitId)
-  const [expected, ...others] = eligible.map((signer): DocumentSigner => {
-    const {id, name, capacity} = signer
-    return {id, name, capacity, office: step.office, lines: buildExpectedSignature(step, signer, names)}
-  })
+  const [expected, ...others] = eligible
   return expected && {request, step, eligible, expected, others}
 }
 
@@ -49,8 +40,8 @@ export const findPendingSigner = async (deps: SignerDeps, db: Reader, address: R
 
 /** Loads the signers of a draft. They have the IDs that they will have on its request, so that a choice carries over. */
 async function loadDraftSigners(deps: SignerDeps, db: Reader, document: RequestDocument) {
-  const listed = await listDocumentSigners(deps, db, document)
-  const signers = listed.map((signer) => ({...signer, id: signer.id.replace(`${signer.office}.`, '')}))
+  const {signers: listed} = await loadDocumentSigning(deps, db, document)
+  const signers = listed.map((signer) => ({...signer, id: signer.personId ?? signer.id}))
   const step = {...document, office: listed[0].office}
   const expected = (await findPreviousSigner(db, step, signers, document.subjectId)) ?? (signers[0] as DocumentSigner)
   return {signers, expected, address: {kind: toDraftChoiceKind(step), subjectId: document.subjectId}}

@@ -6,8 +6,8 @@ import {forbidden, orNotFound} from '#lib'
 import {hasDeparted} from '#services/accounts'
 import type {DocumentNote} from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
-import {comparisonPanels, loadSignerNotes} from '#services/from-paper'
 import {loadTimeline, selectReadableIds} from '#services/history'
+import {comparisonPanels, findSigningAuthority} from '#services/signatures'
 import {
   type Ctx,
   callout,
@@ -31,17 +31,15 @@ import {
   decisionsPath,
   isSuccessfulDecisionState,
   loadApprovalKinds,
+  requestSignedAct,
 } from './decision.ts'
 import {listWaitingRequests} from './inbox.store.ts'
-import {canAddRequestScan} from './on-paper.actions.ts'
-import {listEligibleSigners} from './paper-signers.ts'
 import {loadRedactedApprovalSteps} from './remarks.ts'
+import {listStepSigners} from './request-signer.ts'
 import {loadApprovalRequestWarnings} from './request-warnings.ts'
 import {isSecretRequest, redactRequestForUser} from './secret-request.ts'
 import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
-import {canCorrectSigner} from './signer-correction.actions.ts'
-import {findSigningAuthority} from './signing-authority.ts'
 import {toWarningLines} from './warning-lines.ts'
 
 export const approvalRequestViewPath = 'approvals/paper/show'
@@ -131,20 +129,16 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
     {
       decision: await redactRequestForUser(deps, caller.ability, decision),
       steps,
-      able: step ? await listEligibleSigners(deps, deps.db, step, today) : [],
-      noteOn: await loadSignerNotes(
-        deps.db,
-        steps.some(({onPaper}) => onPaper) ? [decision.id, decision.subjectId] : [],
-        t,
-      ),
+      able: step ? await listStepSigners(deps, deps.db, step, today) : [],
       mine,
       next: next ? {title: next.title, href: decisionPath(next.id)} : null,
       may: {
         recall: canRecallRequest(decision),
         record: step !== undefined && canRecordPaperSignature(caller.ability, decision, step),
-        addScan: canAddRequestScan(caller.ability, decision, steps),
-        takeBack: listWithdrawableSignatures(caller.ability, decision, steps).length > 0,
-        correctSigner: (signed) => canCorrectSigner(caller.ability, decision, signed),
+        correct: steps.filter(
+          (each) => each.act === requestSignedAct && canRecordPaperSignature(caller.ability, decision, each),
+        ),
+        withdraw: listWithdrawableSignatures(caller.ability, decision, steps),
       },
       kindLabel: kind ? t(kind.label) : decision.matter,
       wordsHelp: kind?.remarks?.help,

@@ -1,4 +1,4 @@
-// Decides whom the printout of an approval request names under a step that is not signed yet.
+// Lists who may sign a step of an approval request, and decides whom its printout names until it is signed.
 
 import {anonymousActor, type Deps, type Reader, type Tx} from '#core'
 import {
@@ -10,29 +10,38 @@ import {
   notePrintedDraft,
   notePrintedSignature,
 } from '#services/documents'
-import {hasInterestInDocument} from '#services/from-paper'
-import {isSameName} from '#thai'
+import {
+  buildSignatureBlockLines,
+  hasInterestInDocument,
+  listSigners,
+  type SignableMatter,
+  type SignatureBlockUnitNames,
+  type Signer,
+  type SignerDeps,
+} from '#services/signatures'
+import {type Day, isSameName} from '#thai'
 import type {Ctx} from '#web'
 import {decisionById, findLastSignedStep} from './decision.store.ts'
-import {loadApprovalKind} from './decision.ts'
-import {loadOfficeNames} from './office-names.ts'
-import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
-import {
-  blankNameLine,
-  buildSignatureBlockLines,
-  formatOfficePosition,
-  type SignatureBlockUnitNames,
-} from './signature.ts'
-import {type SignerDeps, sortSignersByRank} from './signers.ts'
-import type {DecisionStepTable} from './tables.ts'
+import {loadApprovalKind, loadApprovalKinds} from './decision.ts'
+import type {DecisionStepRow, DecisionStepTable} from './tables.ts'
 
 type Candidate = Pick<DocumentSigner, 'id' | 'name' | 'capacity'>
 type StepKind = Pick<DecisionStepTable, 'office' | 'matter' | 'unitId'>
 
+type SignableStep = Omit<SignableMatter, 'concernedUnits'>
+
+/** Lists who may sign a step. For a deciding step, a delegate for all the units that the request affects may too. */
+export async function listStepSigners(deps: SignerDeps, db: Reader, step: SignableStep, when: Day | {since: Day}) {
+  const kind = step.kind === 'opinion' ? undefined : (await loadApprovalKinds(deps.modules)).get(step.matter)
+  const request = kind?.concernedUnits && step.decisionId ? await decisionById(db, step.decisionId) : undefined
+  const concernedUnits = request && (await kind?.concernedUnits?.(db, request.subjectId))
+  return listSigners(deps, db, {...step, offices: [step.office], concernedUnits}, when)
+}
+
 const isActing = ({capacity}: Candidate): boolean => capacity === 'acting-for' || capacity === 'acting-in'
 
 /** The address under which the documents service remembers whom a step's printout named. */
-const toPrintoutAddress = ({decisionId, place}: DecisionStepTable) => ({
+const toPrintoutAddress = ({decisionId, place}: DecisionStepRow) => ({
   kind: `approval-step-${place}`,
   subjectId: decisionId,
 })
@@ -51,7 +60,7 @@ export const findPrintedSignerId = async (db: Reader, step: DecisionStepTable, s
   (await findPrintedBlockSignerId(db, toDraftAddress(step, subjectId)))
 
 /** Asks the person to confirm if the `lines` of a signature from paper are not those that were printed for its step. */
-export const compareWithPrintedStep = (tx: Tx, step: DecisionStepTable, subjectId: string, lines: readonly string[]) =>
+export const compareWithPrintedStep = (tx: Tx, step: DecisionStepRow, subjectId: string, lines: readonly string[]) =>
   compareWithPrintedSignature(tx, [toPrintoutAddress(step), toDraftAddress(step, subjectId)], lines)
 
 /** Remembers that a printout names the first of `signers`. Only a choice among several binds the next printout. */
@@ -59,11 +68,10 @@ export async function notePrintedSigner(
   ctx: Ctx,
   deps: Deps,
   step: DecisionStepTable,
-  [signer, ...others]: readonly EligibleSigner[],
+  [signer, ...others]: readonly Signer[],
 ): Promise<void> {
   if (!signer) return
-  const {id, name, capacity} = signer
-  const lines = buildExpectedSignature(step, signer, await loadOfficeNames(deps, deps.db, step.unitId))
+  const {id, name, capacity, lines} = signer
   await notePrintedSignature(ctx, deps, toPrintoutAddress(step), step.unitId, {id, name, lines})
   if (others.length === 0) return
   await notePrintedDraft(ctx, deps, toPrintoutAddress(step), {
@@ -81,8 +89,8 @@ export async function listExpectedSigners(
   db: Reader,
   step: DecisionStepTable,
   chosenId?: string,
-): Promise<EligibleSigner[]> {
-  const signers = sortSignersByRank(await listEligibleSigners(deps, db, step, deps.clock.today()))
+): Promise<Signer[]> {
+  const signers = await listStepSigners(deps, db, step, deps.clock.today())
   if (signers.length < 2) return signers
   const withId = (wanted?: string | null) => signers.find(({id}) => id === wanted)
   const first =
@@ -92,12 +100,7 @@ export async function listExpectedSigners(
   return first ? [first, ...signers.filter((each) => each !== first)] : signers
 }
 
-async function findUsualSigner(
-  deps: SignerDeps,
-  db: Reader,
-  step: DecisionStepTable,
-  signers: readonly EligibleSigner[],
-) {
+async function findUsualSigner(deps: SignerDeps, db: Reader, step: DecisionStepTable, signers: readonly Signer[]) {
   const {stake} = await loadApprovalKind(deps.modules, step.matter)
   const request = await decisionById(db, step.decisionId)
   const {concerned = [], listed = []} =
@@ -115,12 +118,12 @@ export const toDraftChoiceKind = ({office, matter}: StepKind): string => `${matt
  * Finds whoever was last chosen for a draft of this type, or else signed a later request. A holder for whom somebody
  * acts is away, and is found only if chosen for the draft of the record `subjectId` itself.
  */
-export async function findPreviousSigner<Signer extends Candidate>(
+export async function findPreviousSigner<Offered extends Candidate>(
   db: Reader,
   step: StepKind,
-  signers: readonly Signer[],
+  signers: readonly Offered[],
   subjectId?: string,
-): Promise<Signer | undefined> {
+): Promise<Offered | undefined> {
   if (signers.length < 2) return undefined
   const last = await findLastSignedStep(db, step)
   const choice = await findLastSignerChoice(db, toDraftChoiceKind(step), step.unitId)
@@ -128,7 +131,7 @@ export async function findPreviousSigner<Signer extends Candidate>(
     (choice?.chosenId ?? '') > (last?.id ?? '') ? signers.find(({id}) => id === choice?.signerId) : undefined
   if (chosen && choice?.subjectId === subjectId) return chosen
   // A signature from paper may have been stored with a name only.
-  const isLastSigner = ({id, name}: Signer) =>
+  const isLastSigner = ({id, name}: Offered) =>
     last?.signedBy ? id === last.signedBy : Boolean(name && last && isSameName(name, last.signedByName ?? ''))
   const signer = chosen ?? signers.find(isLastSigner)
   return signer?.capacity === 'holder' && signers.some(isActing) ? undefined : signer
@@ -137,9 +140,6 @@ export async function findPreviousSigner<Signer extends Candidate>(
 /** Builds the lines under a signature that is still to come. Without a `signer`, the name is left blank. */
 export const buildExpectedSignature = (
   {office}: DecisionStepTable,
-  signer: EligibleSigner | undefined,
+  signer: Signer | undefined,
   names: SignatureBlockUnitNames,
-): string[] =>
-  signer
-    ? buildSignatureBlockLines(signer.name, office, signer.mandate, names)
-    : [blankNameLine, formatOfficePosition(office, names)]
+): string[] => buildSignatureBlockLines(signer?.name ?? null, office, signer?.mandate ?? null, names)

@@ -1,6 +1,7 @@
 // Finds the form in which a user can fix a failed compliance check whose cause is a missing or wrongly dated signature.
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
+import {signaturePath} from '#services/signatures'
 import {findOpenDecision, findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
 import {
   canRecordPaperSignature,
@@ -51,8 +52,9 @@ export async function findFormToCorrectSignature(
   const first = requests.findLast(({state}) => isSuccessfulDecisionState(state))
   if (!first || first !== requests[0] || !(await loadApprovalKind(modules, first.matter)).reopen) return null
   const steps = await listDecisionSteps(db, first.id)
-  if (!steps.findLast(({state}) => state === 'done')?.onPaper) return null
+  const last = steps.findLast(({state}) => state === 'done')
+  if (!last?.onPaper) return null
   const request = await findVisibleDecision(db, ability, first.id)
   const isAllowed = request !== undefined && listWithdrawableSignatures(ability, request, steps).length > 0
-  return {href: `${decisionPath(first.id)}/mistake`, isAllowed}
+  return {href: `${signaturePath(last.signatureId ?? '')}/withdrawal`, isAllowed}
 }

@@ -2,21 +2,12 @@
 // for signing.
 
 import type {Ability, Deps, Reader, Tx} from '#core'
-import {forbidden, invalidField} from '#lib'
-import {withdrawSignatures} from '#services/from-paper'
+import {forbidden, invalidField, orNotFound} from '#lib'
+import {buildSignerCheckContext, pickBlock, saveCorrection, signatureById, verifySignature} from '#services/signatures'
 import type {Day} from '#thai'
-import {
-  findVisibleDecision,
-  listDecisionSteps,
-  lockDecision,
-  updateDecision,
-  updateDecisionStep,
-} from './decision.store.ts'
-import {withPersonNameOnDate} from './office-names.ts'
-import {loadRequestConflictsOfInterest, registerStepSignature} from './paper-signature.ts'
-import {listEligibleSigners} from './paper-signers.ts'
+import {findVisibleDecision, listDecisionSteps, lockDecision, updateDecision} from './decision.store.ts'
+import {loadRequestConflictsOfInterest, loadStepSigningPolicy} from './paper-signature.ts'
 import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
-import {buildDecisionEvent} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Finds the step that approved a request, provided that it was signed on paper and the user may record it. */
@@ -47,29 +38,17 @@ export async function correctPaperSignatureDate(
   if (signedOn < decision.proposedOn)
     throw invalidField('signedOn', 'decision.problem.beforeProposal', {day: decision.proposedOn})
   if (signedOn > tx.today) throw invalidField('signedOn', 'decision.problem.notYet')
-  const recordedDay = step.signedOn
-  const wasEntitled = async (day: Day) => {
-    const able = await listEligibleSigners(deps, tx.db, step, day)
-    const asThen = await Array.fromAsync(able, (each) => withPersonNameOnDate(deps, tx.db, each, recordedDay))
-    return [...able, ...asThen].some(({name}) => name === step.signedByName)
-  }
-  // Check that the signer was also authorised on the new date, but only if Mukda knew them as authorised on the old
-  // date. A signer whose name was typed in by hand would fail this check on every date.
-  if ((await wasEntitled(step.signedOn)) && !(await wasEntitled(signedOn)))
-    throw invalidField('signedOn', 'decision.problem.notEntitledThen')
-  await updateDecisionStep(tx.db, step.id, {signedOn})
+  const context = buildSignerCheckContext(tx, deps)
+  const power = await loadStepSigningPolicy(
+    context,
+    decision,
+    step,
+    await loadRequestConflictsOfInterest(context, decision),
+  )
+  const signature = orNotFound(await signatureById(tx.db, step.signatureId ?? ''))
+  const checked = await verifySignature(tx, deps, {...signature, doneOn: signedOn}, {power, field: 'signedOn'})
+  if (signature.signerId && !checked.signerId) throw invalidField('signedOn', 'decision.problem.notEntitledThen')
+  const changes = {...checked, ...pickBlock(signature), signer: signature.signer, doneOn: signedOn}
+  await saveCorrection(tx, signature, changes, {reason})
   await updateDecision(tx.db, decision, {closedOn: signedOn})
-  tx.record({
-    ...buildDecisionEvent('signed-day-corrected', decision),
-    before: {signedOn: step.signedOn},
-    after: {signedOn},
-    reason,
-  })
-  await withdrawSignatures(tx, {subjectId: id, partId: step.id})
-  const signed = {
-    signer: {name: step.signedByName ?? ''},
-    stake: await loadRequestConflictsOfInterest(tx, deps, decision),
-    field: 'signedOn',
-  }
-  await registerStepSignature(tx, deps, decision, {...step, signedOn}, signed)
 }

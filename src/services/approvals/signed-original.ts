@@ -1,17 +1,33 @@
 // When a request is approved, its document is archived. These functions store and read details of that document's
 // signed paper copy, such as its number and the signer's handwritten changes.
 
-import {type Ability, type Deps, type Module, type Reader, type Translate, type Tx, translator} from '#core'
+import {
+  type Ability,
+  type Caller,
+  type Deps,
+  type Module,
+  type Reader,
+  type Translate,
+  type Tx,
+  translator,
+} from '#core'
 import {
   type DocumentNote,
+  type DocumentTemplate,
+  emptyLayoutModel,
+  extractRegistryNumbers,
+  findLastEdition,
   findSignedOriginal,
+  hasBlankNumber,
   listDocumentEditions,
-  type RegistryNumberAndSignerChanges,
-  saveRegistryNumberAndSignerChanges,
+  loadEditionSignature,
+  nullIfRefused,
+  parseDocumentHtml,
+  saveSignedOriginal,
 } from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
-import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import {findReadableRecordIds} from '#services/history'
+import {parseScanIds, signatureById} from '#services/signatures'
 import type {ApprovalKind} from './approval-request.ts'
 import {decisionById, findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
 import {isSuccessfulDecisionState, loadApprovalKind, loadApprovalKinds} from './decision.ts'
@@ -23,6 +39,27 @@ export async function listDocumentsToSign({modules}: Deps, db: Reader, {matter, 
   const kind = (await loadApprovalKinds(modules)).get(matter)
   return kind?.printed ? [{template: kind.printed, subjectId}] : ((await kind?.archivedLater?.(db, subjectId)) ?? [])
 }
+
+/** Whether the user can enter a registry number while recording the signature of a document that is not yet archived. */
+export async function canEnterRegistryNumber(
+  deps: Deps,
+  db: Reader,
+  caller: Caller,
+  template: DocumentTemplate,
+  subjectId: string,
+) {
+  if (template.hasReplaceableNumber) return true
+  const drawn = await template.draw(deps, db, subjectId)
+  if (!drawn) return false
+  const main = parseDocumentHtml(deps.render(template.view, {...drawn.model, ...emptyLayoutModel}, 'th'))
+  if (!template.recordNumber) return hasBlankNumber(main)
+  // Only an author may change a record that has its own number.
+  const author = await template.requireAuthor?.(deps, db, caller, subjectId).catch(nullIfRefused)
+  return Boolean(author) && extractRegistryNumbers(main).length === 0
+}
+
+/** Null removes a stored value, and omitting `signerChanges` keeps the stored changes. */
+export type RegistryNumberAndSignerChanges = {letter: string | null; signerChanges?: string | null}
 
 /**
  * Saves the registry number and the signer's handwritten changes with the archived document of an approved request.
@@ -37,8 +74,20 @@ export async function registerApprovedOriginal(
   const {id, matter, subjectId, unitId} = decision
   const {printed: template} = await loadApprovalKind(deps.modules, matter)
   if (!template) return
-  const record = {subject: 'Decision', subjectId: id, unitId}
-  await saveRegistryNumberAndSignerChanges(tx, deps, {template, subjectId, record}, registration)
+  const row = await findLastEdition(tx.db, template.name, subjectId)
+  const before = row && (await findSignedOriginal(tx.db, row.id))
+  const number =
+    row && !template.recordNumber && hasBlankNumber(parseDocumentHtml(row.sheet)) ? registration.letter : null
+  const {signerChanges = before?.signerChanges ?? null} = registration
+  const isRenumbered = number !== (before?.letter ?? null)
+  if (row && (isRenumbered || signerChanges !== (before?.signerChanges ?? null))) {
+    const numbered = isRenumbered ? {letter: number, signedOn: (number && before?.signedOn) || null} : undefined
+    const record = {subject: 'Decision', subjectId: id, unitId}
+    await saveSignedOriginal(tx, deps, await loadEditionSignature(tx, row, unitId), record, {
+      numbered,
+      columns: {signerChanges},
+    })
+  }
   // The number comes last, because it archives a further edition, which inherits the signer's changes. A record with a
   // replaceable number has already received it with the approval.
   const {letter} = registration
@@ -90,31 +139,21 @@ export async function buildApprovalScanNotes(
   return urls.map((href) => ({text: t('original.note.scan'), href}))
 }
 
+/** Lists the scans of a request's last signature. Those of a record that was entered from paper belong to that record. */
 async function listApprovalScanUrls(deps: Deps, ability: Ability, decision: DecisionTable | undefined) {
   if (!decision || !isSuccessfulDecisionState(decision.state)) return []
   const last = (await listDecisionSteps(deps.db, decision.id)).findLast(({state}) => state === 'done')
-  const mayRead = (await findVisibleDecision(deps.db, ability, decision.id))?.readable
-  const own = mayRead
-    ? await listFileViewsForUser(deps, ability, {subject: 'Decision', id: decision.id}, translator('th'))
-    : []
-  const scans = [
-    // Scans uploaded before the final signature was recorded do not show that signature.
-    ...own.filter(({at}) => at >= (last?.recordedAt ?? '')),
-    ...(last?.onPaper ? await scansOnRecord(deps, ability, decision, last.signedByName) : []),
+  const signature = await signatureById(deps.db, last?.signatureId ?? '')
+  const scanIds = parseScanIds(signature)
+  if (!signature || scanIds.length === 0) return []
+  const owners = [
+    ...((await findVisibleDecision(deps.db, ability, decision.id))?.readable
+      ? [{subject: 'Decision', id: decision.id}]
+      : []),
+    ...(signature.source === 'entry' && (await findReadableRecordIds(deps, ability, [signature])).size > 0
+      ? [{subject: signature.subject, id: signature.subjectId}]
+      : []),
   ]
-  return scans.flatMap(({href}) => href || [])
-}
-
-/**
- * Lists the scans of a document that was approved on paper before it was entered in Mukda. Such scans are attached to
- * the approved record itself, not to its approval request.
- */
-async function scansOnRecord(deps: Deps, ability: Ability, decision: DecisionTable, signer: string | null) {
-  const record = {subject: decision.subject, id: decision.subjectId}
-  const entries = await listPaperEntries(deps.db, record)
-  const entry = entries.findLast((each) => each.doneOn === decision.closedOn && each.signer === signer)
-  if (!entry || (await findReadableRecordIds(deps, ability, [entry])).size === 0) return []
-  return (await listFileViewsForUser(deps, ability, record, translator('th'))).filter(({id}) =>
-    parseScanIds(entry).includes(id),
-  )
+  const files = await Array.fromAsync(owners, (owner) => listFileViewsForUser(deps, ability, owner, translator('th')))
+  return files.flat().flatMap(({id, href}) => (href && scanIds.includes(id) ? href : []))
 }

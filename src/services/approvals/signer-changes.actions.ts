@@ -1,18 +1,23 @@
 // Handles a document that the signer corrected by hand when approving it on paper. The original approval request is set
 // aside, the record is edited to match, and the signature is copied to a new request.
 import type {Deps, Tx} from '#core'
-import {conflict, forbidden, invalidField, orNotFound} from '#lib'
+import {conflict, forbidden, invalidField, orNotFound, pluckIds} from '#lib'
 import {readSignatureLines} from '#services/documents'
 import {copyFiles, filesOfRecord, nullIfUnreadable, readFilesAsUploads} from '#services/files'
-import {type DocumentInterestedParties, withdrawSignatures} from '#services/from-paper'
+import {
+  buildSignerCheckContext,
+  type DocumentInterestedParties,
+  listPaperSignatures,
+  readStatedCapacity,
+  updateSignature,
+  withdrawSignatures,
+} from '#services/signatures'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {listDecisionSteps, lockVisibleDecision, updateDecision, updateDecisionStep} from './decision.store.ts'
 import {currentStep, loadApprovalKind, parseNamesAtSubmission} from './decision.ts'
-import {withPersonNameOnDate} from './office-names.ts'
-import {type PaperSignatureInput, recordPaperSignatures, unlistedSignerOption} from './on-paper.actions.ts'
+import {type PaperSignatureInput, recordPaperSignatures} from './on-paper.actions.ts'
 import {loadRequestConflictsOfInterest} from './paper-signature.ts'
-import {listEligibleSigners} from './paper-signers.ts'
 import {isSecretRequest} from './secret-request.ts'
 import {findPaperApprovalStep} from './signed-day.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
@@ -34,27 +39,13 @@ export async function withdrawPaperApproval(tx: Tx, id: string, reason: string):
   tx.record({...buildDecisionEvent('changed-by-signer', decision), reason})
 }
 
-/**
- * Converts an approval that is already recorded back into input for the 'signed on paper' form, so that the same
- * signature can be recorded again.
- */
-async function toPaperSignatureInput(
-  {db}: Tx,
-  deps: Deps,
-  step: DecisionStepTable,
+/** Converts a recorded approval back into the input of its form, so that the same signature can be recorded again. */
+function toPaperSignatureInput(
+  {signedByName, signature, words}: DecisionStepTable,
   signedOn: Day,
-): Promise<PaperSignatureInput> {
-  const {signedBy, signedByName, capacity, words} = step
-  const answer = {outcome: 'approve', words, returnTo: null, signedOn} as const
-  for (const holder of await listEligibleSigners(deps, db, step, signedOn)) {
-    const {name} = await withPersonNameOnDate(deps, db, holder, signedOn)
-    if (signedBy ? holder.accountId === signedBy : name === signedByName) return {...answer, signer: holder.id}
-  }
-  // When someone signs on another's behalf, the signature's second line holds their position and then one word for the
-  // capacity in which they sign. Remove that last word to get the position.
-  const [, postLine = ''] = readSignatureLines(step.signature ?? '[]')
-  const signerPost = postLine.replace(/ \S+$/, '')
-  return {...answer, signer: unlistedSignerOption, signerName: signedByName, signerCapacity: capacity, signerPost}
+): PaperSignatureInput {
+  const capacity = readStatedCapacity(readSignatureLines(signature ?? '[]'))
+  return {outcome: 'approve', words, returnTo: null, signedOn, signer: signedByName, ...capacity}
 }
 
 /**
@@ -84,7 +75,7 @@ export async function copyPaperApprovalToNewRequest(
   if (withdrawn.state !== 'recalled' || !signed?.onPaper || !signed.signedOn) throw conflict('decision.problem.movedOn')
   const request = await lockVisibleDecision(tx, requestId)
   const {subject, subjectId, unitId, matter} = request
-  const stake = await loadRequestConflictsOfInterest(tx, deps, request)
+  const stake = await loadRequestConflictsOfInterest(buildSignerCheckContext(tx, deps), request)
   // A new scan is required if a second person will verify it, because that person sees only the files submitted with
   // the form.
   if (!scan && (stake.isOwnMatter || stake.alert)) throw invalidField('scan', 'decision.problem.scan')
@@ -97,13 +88,12 @@ export async function copyPaperApprovalToNewRequest(
   await updateDecisionStep(tx.db, step.id, {sinceOn: signed.sinceOn})
 
   const files = scan ? [] : await filesOfRecord(tx.db, 'Decision', withdrawnId)
-  // Reuse only the scans uploaded when the approval was recorded, or later. Earlier scans do not show the approval.
-  const scans = files.filter(({storedAt}) => storedAt >= (signed.recordedAt ?? ''))
+  const scans = files.filter(({id}) => signed.scans?.includes(id))
   const reading = {...deps, db: tx.db}
   const stored = await Array.fromAsync(readFilesAsUploads(reading, scans.slice(0, 1))).catch(nullIfUnreadable)
   await recordPaperSignatures(tx, deps, requestId, {
     version: request.version + 1,
-    pens: new Map([[step.place, await toPaperSignatureInput(tx, deps, signed, signed.signedOn)]]),
+    pens: new Map([[step.place, toPaperSignatureInput(signed, signed.signedOn)]]),
     scan: scan ?? stored?.[0] ?? null,
     comparison: {
       facts: [...facts, ...(stake.facts ?? [])],
@@ -113,4 +103,6 @@ export async function copyPaperApprovalToNewRequest(
   })
   const secret = await isSecretRequest(reading, request)
   await copyFiles(tx, deps.keys, scans.slice(1), {subject: 'Decision', subjectId: requestId, unitId, secret})
+  const scanIds = JSON.stringify(pluckIds(await filesOfRecord(tx.db, 'Decision', requestId)))
+  for (const {id} of await listPaperSignatures(tx.db, [requestId])) await updateSignature(tx.db, {id}, {scans: scanIds})
 }

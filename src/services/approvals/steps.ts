@@ -4,8 +4,8 @@ import type {Deps, Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {updateDecisionStep} from './decision.store.ts'
-import {listEligibleSigners} from './paper-signers.ts'
-import type {DecisionStepTable, DecisionTable} from './tables.ts'
+import {listStepSigners} from './request-signer.ts'
+import type {DecisionStepRow, DecisionTable} from './tables.ts'
 
 /** Builds the common fields of an approval request's audit event. */
 export const buildDecisionEvent = (verb: string, {id, unitId}: DecisionTable) => ({
@@ -15,25 +15,12 @@ export const buildDecisionEvent = (verb: string, {id, unitId}: DecisionTable) =>
   unitId,
 })
 
-export const unsignedStepColumns = {
-  outcome: null,
-  words: null,
-  returnedTo: null,
-  signedBy: null,
-  signedByName: null,
-  capacity: null,
-  mandateId: null,
-  signature: null,
-  signedOn: null,
-  onPaper: 0,
-  recordedAt: null,
-  recordedByName: null,
-}
+export const unsignedStepColumns = {outcome: null, words: null, returnedTo: null, signedBy: null, signatureId: null}
 
 export const buildDecisionStep = (
   decision: DecisionTable,
-  step: Pick<DecisionStepTable, 'office' | 'kind' | 'place' | 'round'> & {proposedBy?: string | null},
-): DecisionStepTable => ({
+  step: Pick<DecisionStepRow, 'office' | 'kind' | 'place' | 'round'> & {proposedBy?: string | null},
+): DecisionStepRow => ({
   id: newId(),
   decisionId: decision.id,
   state: 'coming',
@@ -55,11 +42,11 @@ export const buildDecisionStep = (
 export async function stepHasEligibleSigner(
   tx: Tx,
   deps: Deps,
-  step: DecisionStepTable,
+  step: DecisionStepRow,
   arrivedOn: Day,
 ): Promise<boolean> {
   for (const day of new Set([tx.today, arrivedOn]))
-    if ((await listEligibleSigners(deps, tx.db, step, day)).length > 0) return true
+    if ((await listStepSigners(deps, tx.db, step, day)).length > 0) return true
   return false
 }
 
@@ -70,9 +57,9 @@ export async function stepHasEligibleSigner(
 export async function advanceToNextStep(
   tx: Tx,
   deps: Deps,
-  coming: DecisionStepTable[],
+  coming: DecisionStepRow[],
   on: Day,
-): Promise<DecisionStepTable | null> {
+): Promise<DecisionStepRow | null> {
   for (const step of coming) {
     const passed = step.kind === 'opinion' && !(await stepHasEligibleSigner(tx, deps, step, on))
     await updateDecisionStep(tx.db, step.id, {state: passed ? 'passed-over' : 'current', since: tx.now, sinceOn: on})

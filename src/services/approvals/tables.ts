@@ -1,11 +1,13 @@
-import type {MandateKind, Office} from '#core'
+import type {Office} from '#core'
 import type {Json} from '#lib'
+import type {SignatureTable} from '#services/signatures'
+import type {Day} from '#thai'
 import type {ApprovalEndState, RequestedApproverAction} from './approval-request.ts'
 
 declare module '#core' {
   interface Database {
     decision: DecisionTable
-    decisionStep: DecisionStepTable
+    decisionStep: DecisionStepRow
     decisionReading: {decisionId: string; accountId: string; readAt: string}
   }
 }
@@ -51,13 +53,11 @@ export type DecisionTable = {
 
 export type StepOutcome = 'agree' | 'disagree' | 'sign' | 'decline' | 'approve' | 'reject' | 'note' | 'order' | 'return'
 type StepState = 'coming' | 'current' | 'done' | 'passed-over' | 'dropped'
-export type SigningCapacity = 'holder' | MandateKind
-
 /**
  * One office's step on an approval route. A request that is returned to an earlier office repeats the steps in a new
  * round.
  */
-export type DecisionStepTable = {
+export type DecisionStepRow = {
   id: string
   decisionId: string
   place: number
@@ -79,15 +79,20 @@ export type DecisionStepTable = {
   words: string | null
   /** The number (`place`) of the step to which the request was returned; 0 means the submitter. */
   returnedTo: number | null
+  /** The signer's account, which may follow the request from then on. */
   signedBy: string | null
-  signedByName: string | null
-  capacity: SigningCapacity | null
-  mandateId: string | null
-  /** The lines under the signature, as JSON. */
-  signature: string | null
-  /** The day of the signature. */
-  signedOn: string | null
-  onPaper: number
-  recordedAt: string | null
-  recordedByName: string | null
+  signatureId: string | null
 }
+
+/** A step with the columns of its signature, which are null until the step is signed. `signature` holds the lines. */
+export type DecisionStepTable = DecisionStepRow &
+  Pick<SignatureTable, 'capacity' | 'unverified' | 'comparedByName'> & {
+    act: string | null
+    signedByName: string | null
+    signature: string | null
+    signedOn: Day | null
+    onPaper: number
+    scans: SignatureTable['scans'] | null
+    recordedAt: string | null
+    recordedByName: string | null
+  }

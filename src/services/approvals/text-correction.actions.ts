@@ -1,10 +1,10 @@
 import {isDeepStrictEqual} from 'node:util'
 import {type Ability, type Alert, type Deps, type NewEvent, type Reader, recordKinds, type Tx} from '#core'
 import {conflict, type Message} from '#lib'
-import {assertNoPendingComparison, type PaperRecordTable, replacePaperEntry} from '#services/from-paper'
 import {describeChangedFields} from '#services/history'
+import {assertNoPendingComparison, type DatedSignature, replacePaperEntry} from '#services/signatures'
 import {archiveCorrectedApproval, requirePriorPaperApproval} from './approved-earlier.ts'
-import {updateDecision} from './decision.store.ts'
+import {updateDecision, updateDecisionStep} from './decision.store.ts'
 import {hashRequestContent, loadApprovalKind, parseNamesAtSubmission} from './decision.ts'
 import {findRequestTextDifferences} from './differences.ts'
 import {buildApprovalRequest} from './request-wording.ts'
@@ -14,7 +14,7 @@ import {buildDecisionEvent} from './steps.ts'
  * Records that a document was signed on paper, and that its text was typed into Mukda afterwards. `decisionId` is the
  * approval request for that text. It is not always the document's latest request, because a later one may have failed.
  */
-type TranscriptionEntry = PaperRecordTable & {decisionId?: string | null}
+type TranscriptionEntry = DatedSignature & {decisionId?: string | null}
 
 /** Declares how to correct a type of record whose text may have been copied from a signed document. */
 export type TextCorrection = {
@@ -77,7 +77,7 @@ export async function correctTranscribedText(
 ): Promise<void> {
   await correction.records.lockForUpdate(tx, id, 'propose', null)
   const entry = await requireSourcePaperEntry(tx.db, correction, id)
-  const {decision} = await requirePriorPaperApproval(tx, entry)
+  const {decision, step} = await requirePriorPaperApproval(tx, entry)
   await assertNoPendingComparison({...deps, db: tx.db}, tx.caller, entry)
   const events: NewEvent[] = []
   const editing: Tx = {...tx, record: (...more) => events.push(...more)}
@@ -109,7 +109,9 @@ export async function correctTranscribedText(
     ...(await fieldFacts(tx, deps, events)),
     ...differences.flatMap(describeDifference),
   ]
-  await replacePaperEntry(tx, deps, entry, {label: 'textCorrection.title', reason, facts, alert: correction.alert})
+  const {decisionId: _, ...signature} = entry
+  const replacement = {label: 'textCorrection.title', reason, facts, alert: correction.alert}
+  await updateDecisionStep(tx.db, step.id, {signatureId: await replacePaperEntry(tx, deps, signature, replacement)})
 }
 
 const changesField = ({before = {}, after = {}}: NewEvent): boolean =>

@@ -2,7 +2,7 @@
 // registered a second time for this, under `<record>/correction`.
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
-import {assertNoPendingComparison, loadPaperActionHandler, type PaperRecordTable} from '#services/from-paper'
+import {assertNoPendingComparison, type DatedSignature, loadSignatureHandler} from '#services/signatures'
 import {type Ctx, type Fields, type FormDeclaration, field, type formGroup} from '#web'
 import {correctTranscribedText, requireSourcePaperEntry, type TextCorrection} from './text-correction.actions.ts'
 
@@ -20,8 +20,8 @@ type CorrectionOverrides<R, F extends Fields> = Partial<Load<R>> & Pick<FormDecl
  * Returns the label of the document part that the requested URL corrects.
  * @throws Refusal not-found
  */
-async function findPartLabel({modules}: Deps, db: Reader, entry: PaperRecordTable, {path}: Ctx, t: Translate) {
-  const parts = await (await loadPaperActionHandler(modules, entry.act)).parts?.(db, entry, t)
+async function findPartLabel({modules}: Deps, db: Reader, entry: DatedSignature, {path}: Ctx, t: Translate) {
+  const parts = await (await loadSignatureHandler(modules, entry.act)).parts?.(db, entry, t)
   return orNotFound(parts?.find(({href}) => href === path)).label
 }
 
@@ -39,7 +39,7 @@ export const withTextCorrection =
     const edit = {...draft, ...draft.inCorrection} as unknown as Edit<R, Fields> & Load<R>
     const {path, postTo, requireOpen: _open, view: _view, model: _model, ...shared} = edit
     const recordPath = correction.path(':id')
-    form<R & {entry: PaperRecordTable}, Fields>(name, {
+    form<R & {entry: DatedSignature}, Fields>(name, {
       ...shared,
       path: String(path ?? postTo).replace(recordPath, `${recordPath}/correction`),
       async load(ctx: Ctx) {
@@ -59,7 +59,7 @@ export const withTextCorrection =
         }
       },
       follows: async (db, {entry}, t) =>
-        (await loadPaperActionHandler(deps.modules, entry.act)).follows?.(db, entry, t) ?? [],
+        (await loadSignatureHandler(deps.modules, entry.act)).follows?.(db, entry, t) ?? [],
       run: async (tx, record, {correctionReason: reason, ...input}, submission) =>
         correctTranscribedText(tx, deps, correction, {
           id: record.entry.subjectId,

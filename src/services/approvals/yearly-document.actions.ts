@@ -2,7 +2,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalid, orNotFound, type Problem} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
-import {type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
+import {recordSignature, type SignatureHandler} from '#services/signatures'
 import type {Day} from '#thai'
 import type {Input} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -66,8 +66,14 @@ export async function proposeYearlyDocument<Row extends YearlyRecord>(
   ]
   if (problems.length > 0) throw invalid(problems)
   await document.recordChange(tx, row, 'proposed', {reason: note})
-  if (earlier) await recordActionDoneOnPaper(tx, deps, document.paperAct, {subjectId: id, unitId: row.unitId}, earlier)
-  const decisionId = await submitForApproval(tx, deps, {...input, matter: document.matterOf(row), subjectId: id})
+  const signed =
+    earlier && (await recordSignature(tx, deps, document.paperAct, {subjectId: id, unitId: row.unitId}, earlier))
+  const decisionId = await submitForApproval(tx, deps, {
+    ...input,
+    earlier: signed,
+    matter: document.matterOf(row),
+    subjectId: id,
+  })
   await document.afterSubmission?.(tx, row, decisionId, approved)
   return decisionId
 }
@@ -123,7 +129,7 @@ async function lockPaperApproval<Row extends YearlyRecord>(
 export const buildYearlyPaperHandler = <Row extends YearlyRecord>(
   document: YearlyDocument<Row>,
   label: string,
-): PaperActionHandler => ({
+): SignatureHandler => ({
   label,
   subject: document.subject,
   async power(typing, actedOn) {

@@ -1,7 +1,7 @@
 // The two forms that send a yearly document for approval: as a proposal, and as a paper that is already signed.
 import type {Deps, Translate, Tx} from '#core'
 import {buildDraftLinksNotice} from '#services/documents'
-import {createSignerSuggestions} from '#services/from-paper'
+import {createSignerWidgets} from '#services/signatures'
 import {type Crumb, type Ctx, field, formGroup, type Input, type Routes} from '#web'
 import type {ApprovalSubmissionInput} from './approval-request.ts'
 import {paperApprovalFields} from './approved-earlier.ts'
@@ -19,7 +19,7 @@ export function buildYearlyApprovalForms<Row extends YearlyRecord, Loaded>(
   document: YearlyDocument<Row>,
   rowOf: (loaded: Loaded) => Row,
 ) {
-  const suggestSigners = createSignerSuggestions(deps, document.paperAct)
+  const suggestSigners = createSignerWidgets(deps, document.paperAct)
   return {
     proposal: {
       ...buildSubmitForApprovalForm(yearlyDocumentApprovalRoutes, 'decision.yearly.field'),

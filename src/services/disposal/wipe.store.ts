@@ -34,7 +34,6 @@ async function wipeDecisions({db}: Tx, subject: string, ids: string[]): Promise<
     .where('subjectId', 'in', ids)
     .execute()
   for (const {id} of rows) {
-    await db.deleteFrom('signedOriginal').where('id', '=', id).execute()
     await db.deleteFrom('decisionReading').where('decisionId', '=', id).execute()
     await db.deleteFrom('decisionStep').where('decisionId', '=', id).execute()
     await db.deleteFrom('decision').where('id', '=', id).execute()
@@ -42,12 +41,16 @@ async function wipeDecisions({db}: Tx, subject: string, ids: string[]): Promise<
   return pluckIds(rows)
 }
 
-/** Deletes the signed originals of archived editions, with their scans. */
+/** Deletes the signatures of archived editions, with their scans. */
 async function wipeOriginals(tx: Tx, editionIds: string[]): Promise<void> {
-  const ids = pluckIds(await tx.db.selectFrom('signedOriginal').select('id').where('id', 'in', editionIds).execute())
-  if (ids.length === 0) return
-  await tx.db.deleteFrom('signedOriginal').where('id', 'in', ids).execute()
-  await wipeBatch(tx, 'IssuedPaper', ids, [])
+  const signed = await tx.db.selectFrom('signature').select('subjectId').where('subjectId', 'in', editionIds).execute()
+  if (signed.length > 0)
+    await wipeBatch(
+      tx,
+      'IssuedPaper',
+      signed.map(({subjectId}) => subjectId),
+      [],
+    )
 }
 
 async function wipeBatch(tx: Tx, subject: string, ids: string[], keepIssued: readonly string[]): Promise<void> {
@@ -84,7 +87,7 @@ async function wipeBatch(tx: Tx, subject: string, ids: string[], keepIssued: rea
   const comparisons = pluckIds(await of('paperComparison').select('id').execute())
   if (comparisons.length > 0) await wipeBatch(tx, 'PaperComparison', comparisons, [])
   await deleteRecordDispatches(db, subject, ids)
-  for (const table of ['paperRecord', 'paperComparison', 'alert'] as const)
+  for (const table of ['signature', 'lateEntry', 'paperComparison', 'alert'] as const)
     await db.deleteFrom(table).where('subject', '=', subject).where('subjectId', 'in', ids).execute()
   await inBatches(files, (some) => deleteFiles(db, some))
   await inBatches(issuedIds, (some) => db.deleteFrom('issuedPaper').where('id', 'in', some).execute())

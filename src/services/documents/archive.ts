@@ -3,6 +3,7 @@
 import {hash} from 'node:crypto'
 import type {Deps, Tx} from '#core'
 import {newId, orNotFound} from '#lib'
+import {insertSignature} from '#services/signatures'
 import type {Day} from '#thai'
 import {applyWording} from './draft/apply-choices.ts'
 import {pickDocumentSigner} from './draft/chosen-signer.ts'
@@ -11,7 +12,7 @@ import {clearPrintout, type DocumentAddress} from './draft/draft.store.ts'
 import {compareWithPrintout} from './draft/printed-draft.ts'
 import {compareWithPrintedSignature} from './draft/printed-signature.ts'
 import {findSignatureOnNewDate, replaceSignatureInModel} from './draft/signing.ts'
-import {insertIssuedDocument, listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
+import {findLastEdition, insertIssuedDocument} from './issued.store.ts'
 import {listBlankMarkedPlaces} from './layout/marked-places.ts'
 import {hashDocumentText, hasSameContent} from './layout/same-content.ts'
 import {
@@ -22,8 +23,7 @@ import {
   usesThaiDigits,
   withDefaultNumeralStyle,
 } from './layout/stationery.ts'
-import {readArchivedSignature} from './original/archived-signature.ts'
-import {copySignedOriginal} from './original/original.store.ts'
+import {buildEditionSignature, carrySignatures, readArchivedSignature} from './original/archived-signature.ts'
 import {readDateFromModel, readPrintedDate} from './original/original.ts'
 import {parseDocumentHtml, serialiseDocumentHtml} from './sheet-html.ts'
 import type {IssuedDocumentTable} from './tables.ts'
@@ -37,13 +37,13 @@ export type IssueOptions = {
   isAnew?: boolean
   /**
    * Set if the new edition corrects only Mukda's copy and no new paper is signed. The edition then inherits the
-   * previous edition's numeral style, scan and note of the signer's handwritten changes.
+   * previous edition's numeral style and signature record.
    */
   isSamePaper?: boolean
   /** The signer whom a person has just stated, from `signedOriginalFields`. */
   signerId?: string | null | undefined
-  /** Set if a person is recording the signature of a printout. */
-  isSignedOnPaper?: boolean
+  /** The record for which a person is recording the signature of a printout, if that is the case. */
+  signedFor?: {unitId: string | null}
   /** Where the signer and the letter heads were chosen, if the draft has another name or ID than the issued document. */
   draft?: DocumentAddress | undefined
 }
@@ -92,8 +92,7 @@ export async function archiveIssuedDocument(
   issued: IssueOptions,
 ) {
   const shipped = orNotFound(await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined))
-  const last = (await listDocumentEditions(tx.db, form.name, subjectId)).at(-1)
-  const previous = last && (await loadDocumentEdition(tx.db, form.name, subjectId, last.edition))
+  const previous = await findLastEdition(tx.db, form.name, subjectId)
   const {draft = {kind: form.name, subjectId}} = issued
   const signature = await findEditionSignature(tx, draft, shipped, issued, previous)
   const drawn = issued.afterwards
@@ -101,8 +100,8 @@ export async function archiveIssuedDocument(
     : await applyWording(tx.db, draft.kind, draft.subjectId, shipped, signature)
   const stationery = issued.afterwards ? blankStationery : await readStationery(tx.db, tx.today)
   const main = renderDocumentForArchive(deps, form.view, drawn.model, stationery)
-  if (issued.isSignedOnPaper) await compareWithPrintout(tx, draft, async () => hashDocumentText(main))
-  if (issued.isSignedOnPaper && signature) await compareWithPrintedSignature(tx, [draft], signature.lines)
+  if (issued.signedFor) await compareWithPrintout(tx, draft, async () => hashDocumentText(main))
+  if (issued.signedFor && signature) await compareWithPrintedSignature(tx, [draft], signature.lines)
   await clearPrintout(tx.db, draft, 'printedHash')
   const before = !issued.isAnew && previous
   if (before && hasSameContent(parseDocumentHtml(before.sheet), main)) return
@@ -113,12 +112,11 @@ export async function archiveIssuedDocument(
       ? await defaultsToThaiDigits(tx.db, parseDocumentHtml(before.sheet).attributes['data-digits'], before.issuedOn)
       : await usesThaiDigits(tx.db, issued.on)
   const sheet = serialiseDocumentHtml(withDefaultNumeralStyle(main, thaiDigits))
-  const id = newId()
-  await insertIssuedDocument(tx.db, {
-    id,
+  const row = {
+    id: newId(),
     kind: form.name,
     subjectId,
-    edition: (last?.edition ?? 0) + 1,
+    edition: (previous?.edition ?? 0) + 1,
     issuedOn: issued.on,
     reason: issued.reason ?? null,
     afterwards: issued.afterwards ? 1 : 0,
@@ -128,7 +126,10 @@ export async function archiveIssuedDocument(
     named: JSON.stringify(drawn.named),
     recordedAt: tx.now,
     recordedByName: tx.actor.name,
-  })
+  }
+  await insertIssuedDocument(tx.db, row)
   if (signature && !issued.isSamePaper) await clearPrintout(tx.db, {kind: form.name, subjectId}, 'printedSignerId')
-  if (last && issued.isSamePaper) await copySignedOriginal(tx.db, last.id, id)
+  if (previous && issued.isSamePaper) await carrySignatures(tx, previous, row, signature)
+  else if (issued.signedFor)
+    await insertSignature(tx.db, buildEditionSignature(tx, row, issued.signedFor.unitId, signature))
 }

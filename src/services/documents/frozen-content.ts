@@ -7,7 +7,7 @@ export const readSignatureLines = createImmutableJsonReader('signature lines', z
 
 /**
  * Parses the stored view model of an archived document. Each document template has further fields of its own. An
- * archive entry that only records a signed paper copy has at most its `signature`.
+ * archive entry that only records a signed paper copy has none.
  */
 export const parseArchivedDocumentViewModel = createImmutableJsonReader(
   'archived model',

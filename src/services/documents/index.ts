@@ -41,7 +41,14 @@ export {
 } from './draft/printed-draft.ts'
 export {compareWithPrintedSignature, findPrintedBlockSignerId, notePrintedSignature} from './draft/printed-signature.ts'
 export {buildSignerLinks, offerSignerLinks} from './draft/signer-links.ts'
-export {type DocumentSigner, type DocumentSigning, type SignatureBlock, toSignatureModel} from './draft/signing.ts'
+export {
+  type DocumentSigner,
+  type DocumentSignerQuery,
+  type DocumentSigning,
+  loadDocumentSigning,
+  type SignatureBlock,
+  toSignatureModel,
+} from './draft/signing.ts'
 export {buildDraftLinksNotice} from './draft-callout.ts'
 export {
   convertEnclosureToWord,
@@ -54,41 +61,30 @@ export {
 } from './enclosure.ts'
 export {parseArchivedDocumentViewModel, parseArchivedLetterNumber, readSignatureLines} from './frozen-content.ts'
 export {buildTrailSealMarginLine} from './imprint.ts'
-export {listDocumentEditions, loadDocumentEdition, unarchivedDocumentsQuery} from './issued.store.ts'
+export {findLastEdition, listDocumentEditions, loadDocumentEdition, unarchivedDocumentsQuery} from './issued.store.ts'
 export {showIssuedDocument} from './issued.ts'
 export type {DocumentApproval} from './layout/approval.ts'
+export {extractRegistryNumbers, hasBlankNumber, isUnnumberedMemorandum} from './layout/registry-number.ts'
+export type {DocumentNote} from './layout/signer-notes.ts'
 export {emptyLayoutModel} from './layout/stationery.ts'
-export {replaceArchivedSignature} from './original/approved-signature.ts'
+export {replaceArchivedSignature} from './original/archived-signature.ts'
 export {showWithSignedCopies} from './original/copies.page.ts'
 export {archiveCorrectedLetter, isArchivedTextCurrent} from './original/corrected-letter.ts'
-export {archiveSignedDocument, attachSignedOriginal, saveSignedOriginal} from './original/original.actions.ts'
 export {
-  type SignedOriginalScanInput,
-  scanFileExtensions,
-  signedOriginalFields,
-  signedPaperFieldOptions,
-} from './original/original.fields.ts'
-export {
-  deleteSignedOriginal,
-  findSignedOriginal,
-  listSignedCopies,
-  unarchivedDocumentType,
-} from './original/original.store.ts'
-export {listDuplicateRegistryNumberQuestions} from './original/original.ts'
-export {
-  canEnterRegistryNumber,
-  findArchivedMemorandumId,
-  findRegistryNumber,
+  archiveSignedDocument,
+  attachSignedOriginal,
   findSignerChanges,
-  type RegistryNumberAndSignerChanges,
-  saveRegistryNumberAndSignerChanges,
-} from './original/registration.ts'
+  loadEditionSignature,
+  saveSignedOriginal,
+} from './original/original.actions.ts'
+export {type SignedOriginalScanInput, signedOriginalFields} from './original/original.fields.ts'
+export {findSignedOriginal, listSignedCopies, unarchivedDocumentType} from './original/original.store.ts'
+export {listDuplicateRegistryNumberQuestions} from './original/original.ts'
 export {signedDocumentPart} from './original/signed-document-part.ts'
 export {approvedEditionPath, editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 export {parseDocumentHtml, serialiseDocumentHtml} from './sheet-html.ts'
 export {
   buildDocumentWordFile,
-  type DocumentNote,
   type DocumentViewAndModel,
   showApprovedDocument,
   showCombinedDocuments,
@@ -98,14 +94,14 @@ export {
   toSafeFileName,
   wordMediaType,
 } from './show-document.ts'
-export type {
-  BuiltDocument,
-  DocumentAuthorAccess,
-  DocumentAuthorGuard,
-  DocumentTemplate,
-  NamedEntity,
+export {
+  type BuiltDocument,
+  type DocumentAuthorAccess,
+  type DocumentAuthorGuard,
+  type DocumentTemplate,
+  type NamedEntity,
+  nullIfRefused,
 } from './template.ts'
-export {nullIfRefused} from './template.ts'
 export {listUnsignedLetters, maxDaysOutForSignature, type UnsignedLetter} from './unsigned-letters.ts'
 export {
   fillRestrictedPassagesInModel,
@@ -119,11 +115,18 @@ export type {EditableDocument} from './wording/editable.ts'
 export {createRestrictedAmountMarker} from './wording/typed-facts.ts'
 export {copyWording} from './wording/wording.actions.ts'
 export {findCustomWording} from './wording/wording.store.ts'
-export {validateWording,buildBodyFromStandardWording, type PlaceholderValue, type Wording} from './wording/wording.ts'
+export {buildBodyFromStandardWording, type PlaceholderValue, validateWording, type Wording} from './wording/wording.ts'
+
+const loadOriginalHandler = async () => (await import('./original/original.editor.ts')).documentSignatureHandler
 
 export const documents: Module = {
   name: 'documents',
   pages: {under: ['documents'], read: async () => (await import('./routes.ts')).routes},
+  documents: {
+    'signed-original': {
+      paper: {'document-signed': loadOriginalHandler, 'second-letter-signed': loadOriginalHandler},
+    },
+  },
   records: {
     Emblem: {
       label: 'emblem.form.change.title',

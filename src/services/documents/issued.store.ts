@@ -61,6 +61,11 @@ export const loadDocumentEdition = (
     .where('edition', '=', edition)
     .executeTakeFirstOrThrow()
 
+export async function findLastEdition(db: Reader, kind: string, subjectId: string) {
+  const last = (await listDocumentEditions(db, kind, subjectId)).at(-1)
+  return last && loadDocumentEdition(db, kind, subjectId, last.edition)
+}
+
 export const issuedDocumentById = (db: Reader, id: string): Promise<IssuedDocumentTable | undefined> =>
   rowById(db, 'issuedPaper', id)
 

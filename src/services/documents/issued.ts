@@ -2,6 +2,7 @@
 
 import {type Deps, recordKinds, type Translate, yieldToEventLoop} from '#core'
 import {notFound, orNotFound, pluckIds} from '#lib'
+import {signaturePath} from '#services/signatures'
 import {type Ctx, parseQueryParams, show, translatorFor} from '#web'
 import {applyWording} from './draft/apply-choices.ts'
 import {noteCopyForSigning, notePrintedDraft} from './draft/printed-draft.ts'
@@ -153,8 +154,10 @@ export async function showIssuedDocument(
     ...editionNotes(ctx, row, editions, t),
   ]
   const recordOriginal = {
-    label: t('original.form.record.title'),
-    href: signedOriginalPath(form.name, subjectId, row.edition),
+    label: t('paperRecord.form.record.title'),
+    href: original
+      ? `${signaturePath(original.signature.id)}/correction`
+      : signedOriginalPath(form.name, subjectId, row.edition),
   }
   await yieldToEventLoop()
   const filled = fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText)

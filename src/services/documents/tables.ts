@@ -8,7 +8,6 @@ declare module '#core' {
     issuedPaper: IssuedDocumentTable
     documentWording: WordingTable
     documentDraft: DocumentDraftTable
-    signedOriginal: SignedOriginalTable & ClosingBalance
   }
 }
 
@@ -86,26 +85,3 @@ export type DocumentDraftTable = {
   copyPrintedAt: string | null
   copyPrintedOn: Day | null
 }
-
-/**
- * The details of a document's signed paper original. `id` is the id of the archived edition or of an approval request.
- */
-export type SignedOriginalTable = {
-  id: string
-  /**
-   * The document's registry number and signature date. They are stored here if the document was archived before it
-   * received its number.
-   */
-  letter: string | null
-  signedOn: Day | null
-  /** What the signer changed by hand, if anything. */
-  signerChanges: string | null
-  fileId: string | null
-  version: number
-}
-
-/**
- * The closing balance of a signed periodic report, which the next report carries forward: its date, item count and
- * amount in satang.
- */
-export type ClosingBalance = {closingOn: Day | null; closingCount: number | null; closingAmount: number | null}

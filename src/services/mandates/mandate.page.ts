@@ -1,7 +1,7 @@
 import {type Action, type Caller, can, canSome, type Translate} from '#core'
 import {parseMandateAgencies, parseMandateDocumentTypes} from '#services/accounts'
-import {buildSignatureBlockLines, type SignatureBlockUnitNames} from '#services/approvals'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
+import {buildSignatureBlockLines, type SignatureBlockUnitNames} from '#services/signatures'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, pageHead} from '#web'
 import type {MandateRow} from './mandate.store.ts'

@@ -1,9 +1,8 @@
 import {canSome} from '#core'
-import {buildSigningPolicyForOffices} from '#services/approvals'
-import type {PaperActionHandler} from '#services/from-paper'
+import {buildSigningPolicyForOffices, type SignatureHandler} from '#services/signatures'
 import {roleOrderOnPaperKey} from './role-order.ts'
 
-export const roleOrderOnPaperHandler: PaperActionHandler = {
+export const roleOrderOnPaperHandler: SignatureHandler = {
   label: 'identity.order.act',
   subject: 'RoleGrant',
   mayKeep: async (_, ability) => canSome(ability, 'record', 'RoleGrant'),

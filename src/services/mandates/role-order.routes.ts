@@ -8,13 +8,8 @@ import {
   listRoleGrantsToConfirm,
   selectGrantsConfirmedByOrder,
 } from '#services/accounts'
-import {
-  commonPaperRecordFields,
-  createSignerSuggestions,
-  recordActionDoneOnPaper,
-  requiredScansField,
-} from '#services/from-paper'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {commonPaperRecordFields, createSignerWidgets, recordSignature, requiredScansField} from '#services/signatures'
 import {field, formGroup, type Routes} from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import {roleOrderOnPaperKey, roleOrdersPath} from './role-order.ts'
@@ -46,7 +41,7 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
       waiting.length > 0 ? null : {location: roleOrdersPath, flash: {key: 'identity.order.noneWaits'}},
     fields,
     widgets: async (waiting, t, ctx) => ({
-      ...(await createSignerSuggestions(deps, roleOrderOnPaperKey)({unitId: null}, t, ctx)),
+      ...(await createSignerWidgets(deps, roleOrderOnPaperKey)({unitId: null}, t, ctx)),
       grants: {
         options: waiting.map(({id, role, account, where, warnings}) => ({
           value: id,
@@ -62,7 +57,7 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
       if (ticked.length < new Set(input.grants).size) throw invalidField('grants', 'identity.grant.notWaiting')
       for (const grant of ticked) await confirmGrant(tx, grant.id, grant, 'record')
       const grants = ticked.map(({id, scopeId}) => ({subjectId: id, unitId: scopeId}))
-      await recordActionDoneOnPaper(tx, deps, roleOrderOnPaperKey, grants, input)
+      await recordSignature(tx, deps, roleOrderOnPaperKey, grants, input)
     },
   })
   const list = defineSimpleListPage(deps, {

@@ -57,6 +57,18 @@ function requiredOrOptional<T, E extends Extras>(
 export const text = <const E extends Extras>(max: number, extras?: E) =>
   requiredOrOptional({kind: 'text', max}, parse.requiredText(max), parse.optionalText(max), extras)
 
+/**
+ * A text field that `widgets` can turn into radio buttons. With `other`, the last button takes a typed text. The value
+ * is the chosen option, or else that text.
+ */
+export function choiceOrText<const E extends Extras>(max: number, extras?: E) {
+  const {widget, schema} = text(max, extras)
+  return custom(
+    widget,
+    z.preprocess((sent) => (Array.isArray(sent) ? (sent.find(Boolean) ?? '') : sent), schema),
+  )
+}
+
 export const textarea = <const E extends Extras>(max: number, extras?: E) =>
   requiredOrOptional({kind: 'textarea', max}, parse.requiredText(max), parse.optionalText(max), extras)
 

@@ -41,6 +41,8 @@ export type FieldDefinition = {
    */
   neededWhen?: string
   options?: readonly Option[]
+  /** For radio buttons: the label of a last choice, which takes a typed text under the field's own name. */
+  other?: string
   /** The label of a select's empty choice: `form.choose` by default, null for none. */
   blank?: string | null
   /** The maximum number of characters. */
@@ -138,6 +140,20 @@ function shownOptions(field: FieldDefinition, chosen: readonly string[], conditi
   }))
 }
 
+/** Builds the choice that takes a typed text. Its button has an empty value, which a browser sends before the text. */
+function buildOtherChoice(
+  field: FieldDefinition,
+  chosen: readonly string[],
+  conditions: NumberedVisibilityConditions,
+  t: Translate,
+) {
+  if (!field.other) return null
+  const value = chosen.find(Boolean) ?? ''
+  const isListed = field.options?.some((option) => option.value === value)
+  const selected = !isListed && (value !== '' || chosen.length > 1)
+  return {label: t(field.other), text: selected ? value : '', selected, meets: conditions.metBy(field.name, '')}
+}
+
 const blankOptionLabel = ({kind, blank}: FieldDefinition, t: Translate) =>
   kind === 'select' && blank !== null ? t(blank ?? 'form.choose') : null
 
@@ -184,9 +200,10 @@ function fieldModel(
     describedBy: describing.map((part) => `${id}-${part}`).join(' '),
     optional: field.optional ?? false,
     neededWhen: field.neededWhen ? t(field.neededWhen) : null,
-    value: chosen[0] ?? '',
+    value: (field.other ? chosen.find(Boolean) : chosen[0]) ?? '',
     checked: chosen.length > 0 && chosen[0] !== 'no' && chosen[0] !== '',
-    options: shownOptions(field, chosen, conditions),
+    options: shownOptions(field, field.other ? chosen.filter(Boolean).slice(0, 1) : chosen, conditions),
+    other: buildOtherChoice(field, chosen, conditions, t),
     shownIf: conditions.numberOf(field.shownIf),
     meets: field.kind === 'checkbox' ? conditions.metBy(field.name, 'yes') : null,
     searchable: (field.options?.length ?? 0) > manyOptions,

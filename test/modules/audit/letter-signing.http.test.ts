@@ -190,8 +190,8 @@ for (const [name, setUp] of Object.entries(letters)) {
   test(`${name} is archived with the signer whom the form states`, async (t) => {
     const {deps, client, kind, id, path, record} = await setUp(t)
     const deputyId = await insertDeputyWithMandates(deps, {kind: 'delegated'})
-    const {options} = (await client.getJson(editDocumentWordingPath(kind, id))).json().form.fields.signerId
-    await record({signerId: options.find(({value}: {value: string}) => value !== deputyId).value})
+    const {options} = (await client.getJson(editDocumentWordingPath(kind, id))).json().form.fields.signer
+    await record({signer: options.find(({value}: {value: string}) => value !== deputyId).value})
     t.regex(await print(client, path), /\(ผู้ว่า\)/)
   })
 }

@@ -22,6 +22,7 @@ import {
 } from '../../support/modules/audit/engagement-walk.ts'
 import {editWordingAndAssertAccess, findWordingEditorLink} from '../../support/modules/audit/rewording.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/modules/quality/assessments.ts'
+import {findSignatureFormLink, signatureScan, submitSignatureForm} from '../../support/services/signatures.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
@@ -58,12 +59,18 @@ async function issueMemorandum(
   await postAndAssertAccepted(t, governor, `${request}/signature`, outcome)
   await assertIssued()
 
-  const [form = ''] = /\/documents\/[\w/-]+\/originals\/1/.exec((await chief.client.get(print)).text) ?? []
+  const form = await findSignatureFormLink(chief.client, print)
   t.is((await auditor.client.get(form)).status, 403)
   t.notRegex(await fetchPrintedDocumentText(chief.client, print), /ที่ มห 0017\.6\/\d/)
   t.notRegex(await fetchPrintedDocumentText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
-  const signed = {letter: 'มห 0017.6/4321', signedOn: '14/1/2570', signerChanges: 'ตัดย่อหน้าสุดท้าย'}
-  await sendWithScan(t, chief, form, signed, print)
+  const signed = {
+    paperNumber: 'มห 0017.6/4321',
+    doneOn: '14/1/2570',
+    reason: 'ตามทะเบียน',
+    signerChanges: 'ตัดย่อหน้าสุดท้าย',
+  }
+  t.is((await submitSignatureForm(chief.client, form, signed, signatureScan)).status, 303, print)
+  t.regex((await chief.client.get(`${print}?as=scan`)).text, /^%PDF/, print)
   t.regex(await fetchPrintedDocumentText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
   for (const address of [print, `${request}/print`])
     t.regex(await fetchPrintedDocumentText(governor.client, address), /ที่ มห 0017\.6\/4321\s*วันที่ 14 มกราคม 2570/)
@@ -125,7 +132,9 @@ test('the audit report and the letters about its findings can be reworded, and a
   const print = `${edition}/print`
   const assertEdition = await editWordingAndAssertAccess(t, auditor, governor, {from: `${edition}/letter`, print})
   const original = signedOriginalPath('finding-edition', idFromPath(edition), 2)
-  await sendWithScan(t, auditor, original, {letter: 'มห 3', signedOn: today}, print)
+  const numbered = {paperNumber: 'มห 3', doneOn: today}
+  t.is((await submitSignatureForm(auditor.client, original, numbered, signatureScan)).status, 303)
+  t.regex((await auditor.client.get(`${print}?as=scan`)).text, /^%PDF/)
   await assertEdition()
   t.is((await readPageJson(auditor, `${edition}/letter`)).form.fields.letter.value, 'มห 3')
 })

@@ -4,6 +4,7 @@ import {postAcceptedForm, setUpMeetingForToday} from '../../support/modules/comm
 import {setUpSubcommitteeOffice} from '../../support/modules/committee/subcommittee.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
+import {submitSignatureForm} from '../../support/services/signatures.ts'
 import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
@@ -27,8 +28,12 @@ test('invitation and postponement letters can be reworded and printed until thei
   t.regex(await fetchPrintedDocumentText(secretary, letter), /นั้น เนื่องจากประธาน/)
   t.notRegex(await fetchPrintedDocumentText(secretary, letter), addedWordingSentencePattern)
   await addSentenceViaWordingEditor(t, letter, secretary, member)
-  const number = (signedOn: string) =>
-    secretary.post(editor.replace('wording', 'originals/3'), {letter: 'มห 78', signedOn, version: '0'})
+  const number = (doneOn: string) =>
+    submitSignatureForm(secretary, editor.replace('wording', 'originals/3'), {
+      paperNumber: 'มห 78',
+      doneOn,
+      reason: 'ตามทะเบียน',
+    })
   t.is((await number('15/1/2570')).status, 422, 'a late letter needs a reason')
   t.is((await number('14/1/2570')).status, 303)
   for (const expected of [/มห 78/, addedWordingSentencePattern])

@@ -43,7 +43,7 @@ test('a receipt date that is a year in the past requires confirmation even in a 
   t.deepEqual(await listRejectedCorrectionFields(officer, `${back}/correction`, {...right, reason: ''}), ['reason'])
   t.regex(await submitAndConfirm(t, officer, `${back}/correction`, right), /1\/2569 เป็น 1\/2570/)
   t.is((await officer.getJson(back)).json().number, '1/2570')
-  const late = await deps.db.selectFrom('paperRecord').select('doneOn').orderBy('id').execute()
+  const late = await deps.db.selectFrom('lateEntry').select('doneOn').orderBy('id').execute()
   t.deepEqual(late, [{doneOn: '2026-01-05'}, {doneOn: '2027-01-05'}])
 })
 

@@ -7,11 +7,19 @@ import {referralLetterInput, setUpReferralOffice} from '../../support/modules/da
 import {setUpPetitionPortals} from '../../support/modules/damrongtham/petitions.ts'
 import {createLetterEditingActions} from '../../support/modules/damrongtham/rewording.ts'
 import {findTablesContaining} from '../../support/modules/privacy/remains.ts'
-import {readPreviewHash} from '../../support/pages/html.ts'
+import {readPreviewHash, unescapeTemplateHtml} from '../../support/pages/html.ts'
 import {deputyName, deputySignature, insertDeputyWithMandates} from '../../support/services/deputy.ts'
+import {extractErrorFields} from '../../support/services/pen-office.ts'
+import {
+  findSignatureFormLink,
+  listRemovableScans,
+  type signatureScan,
+  submitSignatureForm,
+} from '../../support/services/signatures.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 
 const day = '15/1/2570'
+const reason = 'ตามทะเบียน'
 const december = (page: string) => `/damrongtham/reports/${page}?month=2026-12`
 
 async function centre(t: ExecutionContext) {
@@ -40,10 +48,12 @@ async function centre(t: ExecutionContext) {
   }
   const edit = async (editor: string, fields: object, status = 303) =>
     t.is((await submitEditedWording(officer, editor, (text) => text, fields)).status, status, editor)
-  const editorOn = (page: string, part = '/wording') => linkOn(page, part)
+  const editorOn = (page: string) => linkOn(page, '/wording')
+  const sign = async (page: string, fields: Record<string, string>, files?: (typeof signatureScan)[]) =>
+    submitSignatureForm(officer, await findSignatureFormLink(officer, page), fields, files)
   const listSigners = async (editor: string): Promise<{value: string; label: string}[]> =>
-    (await officer.getJson(editor)).json().form.fields.signerId?.options ?? []
-  return {...office, take, print, send, notify, openDispute, invite, edit, editorOn, listSigners}
+    (await officer.getJson(editor)).json().form.fields.signer?.options ?? []
+  return {...office, take, print, send, notify, openDispute, invite, edit, editorOn, sign, listSigners}
 }
 
 for (const [title, orders, signature] of [
@@ -100,14 +110,14 @@ test('the signer and the head that were chosen for a draft reach the issued remi
   const reminder = editDocumentWordingPath('link-reminder', link.id)
   const signerId = (await listSigners(reminder)).find(({value}) => value !== deputyId)?.value
   for (const editor of [reminder, await editorOn(december('letter'))])
-    await edit(editor, {signerId, copies: 'ปลัดจังหวัด'})
-  await edit(editDocumentWordingPath('link-reminder', (await (await sorted()).sent()).id), {signerId: deputyId})
-  t.is((await officer.getJson(december('sending'))).json().form.fields.signerId.value, signerId)
+    await edit(editor, {signer: signerId, copies: 'ปลัดจังหวัด'})
+  await edit(editDocumentWordingPath('link-reminder', (await (await sorted()).sent()).id), {signer: deputyId})
+  t.is((await officer.getJson(december('sending'))).json().form.fields.signer.value, signerId)
   const seen = readPreviewHash(await officer.get(december('sending')))
-  t.is((await officer.post(december('sending'), {version: '0', seen, signerId: 'governor.nobody'})).status, 422)
+  t.is((await officer.post(december('sending'), {version: '0', seen, signer: 'governor.nobody'})).status, 422)
   t.is((await officer.post(december('sending'), {version: '0', seen})).status, 303)
   await night('2027-02-26')
-  await edit(reminder, {signerId: deputyId, copies: 'คลังจังหวัด'})
+  await edit(reminder, {signer: deputyId, copies: 'คลังจังหวัด'})
   for (const path of [december('letter'), `${link.address}/reminders/1`, `${link.address}/reminders/1?number=blank`]) {
     const text = await print(path)
     t.true(text.includes('สำเนาส่ง ปลัดจังหวัด'), path)
@@ -157,7 +167,7 @@ test('a deputy whom a matter concerns, or who acts for a governor whom it concer
     t.false((await print(letter)).includes(deputyName), kind)
     const editor = await editorOn(letter)
     t.false(JSON.stringify(await listSigners(editor)).includes(deputyName))
-    await edit(editor, {signerId}, 422)
+    await edit(editor, {signer: signerId}, 422)
   }
 })
 
@@ -193,7 +203,7 @@ test('a handover to HR erases the typed heads of a matter’s letters', async (t
 })
 
 test('an invitation that an earlier release archived keeps its addressee and its signer when it is numbered', async (t) => {
-  const {deps, officer, print, openDispute, invite, editorOn} = await centre(t)
+  const {deps, print, openDispute, invite, sign} = await centre(t)
   const invitation = await invite(await openDispute())
   const row = await deps.db.selectFrom('issuedPaper').selectAll().executeTakeFirstOrThrow()
   const {signature: _lines, signerName: _name, signer: _position, ...earlier} = JSON.parse(row.model)
@@ -203,62 +213,61 @@ test('an invitation that an earlier release archived keeps its addressee and its
     .values({...row, id: newId(), edition: 2, model: JSON.stringify(earlier)})
     .execute()
   await insertDeputyWithMandates(deps, {kind: 'delegated'})
-  const numbered = {letter: 'มห 0017.1/901', signedOn: day, version: '0'}
-  t.is((await officer.post(await editorOn(invitation, '/originals/'), numbered)).status, 303)
+  t.is((await sign(invitation, {paperNumber: 'มห 0017.1/901', doneOn: day})).status, 303)
   const text = await print(invitation)
   t.regex(text, /\/901.* เรียน หอพักริมโขง /)
   t.false(text.includes(deputyName))
 })
 
 test('a date outside the acting order stops the recorded signer at the field, and another signer raises no question', async (t) => {
-  const {deps, officer, print, openDispute, invite, editorOn} = await centre(t)
+  const {deps, officer, print, openDispute, invite, sign} = await centre(t)
   await insertDeputyWithMandates(deps, {kind: 'acting-for', fromDay: '2027-01-15', toDay: '2027-01-18'})
   const dispute = await openDispute()
   await deps.db.updateTable('matter').set({receivedOn: '2027-01-04'}).execute()
   const invitation = await invite(dispute)
-  const path = await editorOn(invitation, '/originals/')
+  const path = await findSignatureFormLink(officer, invitation)
   const {lead, form} = (await officer.getJson(path)).json()
   t.regex(lead, /ไกล่เกลี่ย.*15 มกราคม/)
-  const input = {letter: 'มห 0017.1/901', signedOn: '14/1/2570', version: '0', confirmed: 'none'}
-  const refused = await officer.post(path, {...input, signerId: form.fields.signerId.value})
+  const input = {paperNumber: 'มห 0017.1/901', doneOn: '14/1/2570', reason, confirmed: 'none'}
+  const refused = await sign(invitation, {...input, signer: form.fields.signer.value})
   t.is(refused.status, 422)
   t.true(refused.text.includes('ไม่มีคำสั่งในระบบ'))
   t.true(refused.text.includes('type="radio"'))
-  const other = form.fields.signerId.options.find(({label}: {label: string}) => !label.includes(deputyName))
-  t.is((await officer.post(path, {...input, signerId: other.value})).status, 303)
+  const other = form.fields.signer.options.find(({label}: {label: string}) => !label.includes(deputyName))
+  t.is((await sign(invitation, {...input, signer: other.value})).status, 303)
   t.notRegex(await print(invitation), /รักษาราชการแทน/)
 })
 
 test('numbering a letter asks if its record has changed the text since the letter was issued', async (t) => {
-  const {deps, officer, openDispute, invite, editorOn} = await centre(t)
-  const path = await editorOn(await invite(await openDispute()), '/originals/')
+  const {deps, openDispute, invite, sign} = await centre(t)
+  const invitation = await invite(await openDispute())
   await deps.db.updateTable('mediation').set({venue: 'ห้องอื่น'}).execute()
-  const input = {letter: 'มห 0017.1/901', signedOn: day, version: '0'}
-  t.regex((await officer.post(path, {...input, confirmed: 'none'})).text, /เปลี่ยนไปจากฉบับที่พิมพ์/)
-  t.is((await officer.post(path, input)).status, 303)
+  const input = {paperNumber: 'มห 0017.1/901', doneOn: day}
+  t.regex((await sign(invitation, {...input, confirmed: 'none'})).text, /เปลี่ยนไปจากฉบับที่พิมพ์/)
+  t.is((await sign(invitation, input)).status, 303)
 })
 
 test('the signer of a reminder that the nightly job issued can be corrected, and the next reminder keeps the usual one', async (t) => {
-  const {deps, officer, sorted, print, editorOn, night} = await centre(t)
+  const {deps, officer, sorted, print, sign, night} = await centre(t)
   const deputyId = await insertDeputyWithMandates(deps, {kind: 'delegated'})
   const link = await (await sorted()).sent()
   await night('2027-02-26')
   const reminder = `${link.address}/reminders/1`
-  const path = await editorOn(reminder, '/originals/')
-  const {options} = (await officer.getJson(path)).json().form.fields.signerId
+  const path = await findSignatureFormLink(officer, reminder)
+  const {options} = (await officer.getJson(path)).json().form.fields.signer
   const signerId = options.find(({value}: {value: string}) => ![deputyId, 'recorded'].includes(value)).value
-  const input = {signerId, letter: 'มห 0017.1/902', signedOn: '26/2/2570', version: '0', confirmed: 'none'}
-  t.is((await officer.post(path, input)).status, 303)
+  const input = {signer: signerId, paperNumber: 'มห 0017.1/902', doneOn: '26/2/2570', reason, confirmed: 'none'}
+  t.is((await sign(reminder, input)).status, 303)
   t.false((await print(reminder)).includes(deputyName))
   t.true((await print(`${link.address}/reminders/next`)).includes(deputyName))
 })
 
 test('the form of a signed reminder does not offer a deputy whose delegation ended before the reminder', async (t) => {
-  const {deps, officer, sorted, editorOn, night} = await centre(t)
+  const {deps, officer, sorted, night} = await centre(t)
   await insertDeputyWithMandates(deps, {kind: 'delegated', toDay: '2027-01-31'})
   const link = await (await sorted()).sent()
   await night('2027-02-26')
-  const {status, text} = await officer.get(await editorOn(`${link.address}/reminders/1`, '/originals/'))
+  const {status, text} = await officer.get(await findSignatureFormLink(officer, `${link.address}/reminders/1`))
   t.is(status, 200)
   t.false(text.includes(deputyName))
 })
@@ -290,30 +299,29 @@ test('the unchanged clean copies of the monthly report raise no question when it
 })
 
 test('each letter of a pair can have its own number, which can be added or corrected alone', async (t) => {
-  const {officer, print, send, openDispute, invite, editorOn} = await centre(t)
+  const {print, send, openDispute, invite, sign} = await centre(t)
   const listNumbers = async (path: string) => (await print(path)).match(/มห 7\d/g)
   const dispute = await openDispute()
   const invitation = await invite(dispute)
-  const record = async (path: string, fields: object) =>
-    send(await editorOn(path, '/original'), {signedOn: day, version: '0', ...fields})
-  await record(invitation, {letter: 'มห 71'})
+  const record = async (path: string, fields: Record<string, string>) => t.is((await sign(path, fields)).status, 303)
+  await record(invitation, {paperNumber: 'มห 71'})
   t.deepEqual(
     await listNumbers(invitation),
     ['มห 71', 'มห 71'],
     'one number serves both letters until there is a second',
   )
-  const same = {letter: 'มห 71', secondLetter: 'มห 71', signedOn: day, version: '0', confirmed: 'none'}
-  t.regex((await officer.post(await editorOn(invitation, '/original'), same)).text, /ใช้เลขที่ มห 71 แล้ว/)
+  const same = {paperNumber: 'มห 71', secondLetter: 'มห 71', reason, confirmed: 'none'}
+  t.regex((await sign(invitation, same)).text, /ใช้เลขที่ มห 71 แล้ว/)
   await record(invitation, {secondLetter: 'มห 72'})
-  await record(invitation, {letter: 'มห 70'})
+  await record(invitation, {paperNumber: 'มห 70', reason})
   t.deepEqual(await listNumbers(invitation), ['มห 70', 'มห 72'])
 
   await send(`${dispute}/record`, {heldOn: day, result: 'failed', present: 'สองฝ่าย'})
   await send(`${dispute}/referral`, {opinion: 'ควรคืนเงิน', referredOn: day, letter: 'มห 73', secondLetter: 'มห 74'})
   const referral = `${dispute}/papers/referral`
   t.deepEqual(await listNumbers(referral), ['มห 73', 'มห 74'])
-  const taken = {...same, letter: 'มห 72', secondLetter: 'มห 74'}
-  t.regex((await officer.post(await editorOn(referral, '/original'), taken)).text, /ใช้เลขที่ มห 72 แล้ว/)
+  const taken = {...same, paperNumber: 'มห 72', secondLetter: 'มห 74'}
+  t.regex((await sign(referral, taken)).text, /ใช้เลขที่ มห 72 แล้ว/)
 
   const manual = {title: 'ค้าของเก่า', agency: 'ปกครองจังหวัด', steps: 'ยื่น', papers: 'คำขอ', days: '5', fee: '0'}
   const applicant = {applicant: 'นายคำพอง ใจตรง', contact: '089-000-0077', papers: ['คำขอ'], receivedOn: '4/1/2570'}
@@ -322,8 +330,39 @@ test('each letter of a pair can have its own number, which can be added or corre
   t.deepEqual(await listNumbers(`${request}/papers/delay?round=1`), ['มห 75', 'มห 76'])
 })
 
+test('each letter of a pair has its own scan, which survives a corrected number and has the readers of the first', async (t) => {
+  const {officer, governor, contact, openDispute, invite, sign} = await centre(t)
+  const dispute = await openDispute()
+  const invitation = await invite(dispute)
+  const pdf = (field: string, text: string) => ({
+    field,
+    name: 'ก.pdf',
+    bytes: Buffer.from(`%PDF-1.4\n% ${text}\n%%EOF`),
+  })
+  const open = (who = officer) =>
+    Array.fromAsync(['', '&letter=2'], async (query) => {
+      const {status, text} = await who.get(`${invitation}&as=scan${query}`)
+      return status === 200 ? /% (\w+)/.exec(text)?.[1] : 'refused'
+    })
+  t.is((await sign(invitation, {}, [pdf('secondScan', 'wrong')])).status, 303)
+  t.is((await sign(invitation, {paperNumber: 'มห 71'}, [pdf('scans', 'first')])).status, 303, 'nothing is replaced')
+  t.deepEqual(extractErrorFields(await sign(invitation, {}, [pdf('secondScan', 'second')])), ['reason'])
+  t.is((await sign(invitation, {reason}, [pdf('secondScan', 'second')])).status, 303)
+  t.deepEqual(await open(), ['refused', 'refused'], 'the letters name the petitioner')
+  await officer.post(dispute.replace('/consumer', '/reveal'), {reason: 'ตรวจต้นฉบับ'})
+  t.deepEqual(await open(), ['first', 'second'])
+  t.is((await sign(invitation, {paperNumber: 'มห 70', secondLetter: 'มห 72', reason})).status, 303)
+  t.deepEqual(await open(), ['first', 'second'])
+  t.regex(unescapeTemplateHtml((await officer.get(invitation)).text), /as=scan&letter=2/)
+  for (const who of [governor, contact]) t.deepEqual(await open(who), ['refused', 'refused'])
+
+  const [, second = ''] = await listRemovableScans(officer, await findSignatureFormLink(officer, invitation))
+  t.is((await sign(invitation, {wrongScans: second, reason})).status, 303)
+  t.deepEqual(await open(), ['first', 'refused'])
+})
+
 test('the date of a recorded reminder can be corrected alone, and its number stays', async (t) => {
-  const {deps, sorted, print, send, editorOn, night} = await centre(t)
+  const {deps, sorted, print, sign, night} = await centre(t)
   const reminder = `${(await (await sorted()).sent()).address}/reminders/1`
   await night('2027-02-26')
   const readEntry = () =>
@@ -331,7 +370,7 @@ test('the date of a recorded reminder can be corrected alone, and its number sta
   const before = await readEntry()
   await night('2027-02-27')
   await deps.db.deleteFrom('checkPending').execute()
-  await send(await editorOn(reminder, '/original'), {signedOn: '27/2/2570', version: '0'})
+  t.is((await sign(reminder, {doneOn: '27/2/2570', reason})).status, 303)
   const marks = await deps.db.selectFrom('checkPending').select('subjectId').execute()
   t.true(
     marks.some(({subjectId}) => subjectId && reminder.includes(subjectId)),

@@ -120,8 +120,8 @@ for (const kind of ['plan', 'report']) {
     const other = kind === 'plan' ? 'report' : 'plan'
     const paper = {doneOn: '20/10/2569', signer: governor.caller.actor.name}
     for (const each of [kind, other]) t.is((await sendWithScan(hr, `${at}/${each}/from-paper`, paper)).status, 303)
-    const entries = deps.db.selectFrom('paperRecord').select('id').where('act', '=', `ethics-${kind}-approved`)
-    const entry = `/recorded-later/${(await entries.executeTakeFirstOrThrow()).id}`
+    const entries = deps.db.selectFrom('signature').select('id').where('act', '=', `ethics-${kind}-approved`)
+    const entry = `/signatures/${(await entries.executeTakeFirstOrThrow()).id}`
     await postExpectingRedirect(t, hr, `${entry}/correction`, {
       ...paper,
       doneOn: '21/10/2569',
@@ -145,7 +145,7 @@ for (const kind of ['plan', 'report'])
     const record = async (doneOn: string) =>
       (await sendWithScan(hr, `${at}/${kind}/from-paper`, {doneOn, signer: governor.caller.actor.name})).status
     const withdrawals = async (path: string) =>
-      (await hr.get(path)).text.match(/\/recorded-later\/[\w-]+\/withdrawal/g) ?? []
+      (await hr.get(path)).text.match(/\/signatures\/[\w-]+\/withdrawal/g) ?? []
     await record('20/10/2569')
     const signed = await printed(kind)
     await send(`${kind}/amendment`, {reason: 'แก้ไข'})

@@ -59,7 +59,7 @@ test('for a complaint about the governor, the deputy’s paper signature is acce
   const sign = async (fields: object) =>
     (await hr.upload(`/decisions/${id}/paper`, {...pen, ...fields}, {...signedScanUpload, field: 'scan'})).status
   t.is(await sign({signer: governorId}), 422)
-  t.is(await sign({signer: 'typed', signerName: governor}), 422)
+  t.is(await sign({signer: governor}), 422)
   t.is(await sign({signer: deputyId}), 303)
 })
 

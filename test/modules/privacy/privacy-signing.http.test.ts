@@ -60,14 +60,14 @@ test('a breach notice and its supplement each keep their own head and signer', a
   }
   await edit('breach-notice', {subject: 'แจ้งเหตุครั้งแรก'})
   await edit('breach-notice', {copies: 'ปลัดกระทรวง'})
-  const {options} = (await guardian.getJson(`${breach}/notice`)).json().form.fields.signerId
-  await send('notice', {...notice, signerId: 'governor.nobody'}, 422)
-  await send('notice', {...notice, signerId: options.find(({value}: {value: string}) => value !== deputyId).value})
+  const {options} = (await guardian.getJson(`${breach}/notice`)).json().form.fields.signer
+  await send('notice', {...notice, signer: 'governor.nobody'}, 422)
+  await send('notice', {...notice, signer: options.find(({value}: {value: string}) => value !== deputyId).value})
   const first = await print(`${breach}/papers/notice`)
   t.regex(first, /เรื่อง แจ้งเหตุครั้งแรก .*สำเนาส่ง ปลัดกระทรวง/)
   t.false(first.includes(deputyName))
 
-  await edit('breach-supplement', {enclosed: 'รายงานการตรวจสอบ', signerId: deputyId})
+  await edit('breach-supplement', {enclosed: 'รายงานการตรวจสอบ', signer: deputyId})
   await send('supplement', supplement)
   const second = await print(`${breach}/papers/notice`)
   t.regex(second, new RegExp(`\\(เพิ่มเติม\\) .*สิ่งที่ส่งมาด้วย รายงานการตรวจสอบ .*${deputyName}`))

@@ -83,7 +83,7 @@ test('the signer who is chosen in the editor is printed and archived, with the t
     [retirementEditor, retirementNotice, governorId],
   ] as const
   for (const [editor, , signerId] of documents)
-    t.is((await submitEditedWording(hr, editor, (text) => `${text}\n\tข้อย่อย`, {signerId})).status, 303, editor)
+    t.is((await submitEditedWording(hr, editor, (text) => `${text}\n\tข้อย่อย`, {signer: signerId})).status, 303, editor)
   async function assertChoices() {
     for (const [, sheet, signerId] of documents) {
       t.is((await print(sheet)).includes(deputyName), signerId === deputyId, sheet)

@@ -2,14 +2,15 @@ import test, {type ExecutionContext} from 'ava'
 import type {Actor, Role} from '#core'
 import {findAccountActor} from '#services/accounts'
 import {files} from '#services/files'
-import {fromPaper} from '#services/from-paper'
+import {lateEntries} from '#services/late-entries'
 import {mandates} from '#services/mandates'
 import {loadRoleAppointmentOrderTasks} from '#services/mandates/role-order.tasks.ts'
+import {signatures} from '#services/signatures'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {createPasswordAccount, insertStandaloneUnit, setUpAccountsOffice} from './office.ts'
 
 async function newOffice(t: ExecutionContext) {
-  const {deps, client, clock} = await setUpAccountsOffice(t, {modules: [files, fromPaper, mandates]})
+  const {deps, client, clock} = await setUpAccountsOffice(t, {modules: [files, signatures, lateEntries, mandates]})
   const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   const unitId = await insertStandaloneUnit(deps)
   const governor = await createPasswordAccount(deps, 'governor', ['governor'], unitId)

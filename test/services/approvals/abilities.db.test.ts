@@ -45,7 +45,7 @@ async function filled(deps: Deps, units: string[], people: string[]) {
     numRuns: 180,
     seed: 12,
   })
-  const steps = drawn.map(({office, signedBy}, at): DecisionStepTable => {
+  const steps = drawn.map(({office, signedBy}, at) => {
     const paper = decisions[at % decisions.length] ?? decisionLike
     return {...buildDecisionStep(paper, {office, kind: 'opinion', place: Math.floor(at / 60) + 1, round: 1}), signedBy}
   })

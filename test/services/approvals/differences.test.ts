@@ -4,12 +4,12 @@ import type {Message} from '#lib'
 import {
   codedFact,
   compareFactsWithText,
-  type DocumentBlock,
   diffDocumentLines,
   differencesNotice,
   type RequestFacts,
 } from '#services/approvals'
 import {compareFacts, toStoredFacts} from '#services/approvals/facts.ts'
+import type {DocumentBlock} from '#services/documents'
 
 const cells = (row: string) => row.split('|').map((text) => ({text, number: false}))
 

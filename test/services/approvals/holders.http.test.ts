@@ -1,8 +1,10 @@
 import test from 'ava'
 import type {Office} from '#core'
-import {listDocumentSigners} from '#services/approvals'
+import {listSigners} from '#services/signatures'
 import {loadLastSignatureLines, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {extractErrorFields, sampleScanUpload, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
+import {findStepWithdrawalPath, signatureScan, submitSignatureForm} from '../../support/services/signatures.ts'
+import {parseHtmlForms} from '../../tools/compare/html.ts'
 
 const approved = {outcome: 'approve', signedOn: '12/1/2570'}
 
@@ -15,7 +17,7 @@ test('only the governor, deputy governors, the Chief of the Provincial Office an
   await holder('ผู้น้อย', 'ผู้อำนวยการ', treasury, {positionLevel: 'ต้น'})
   await holder('กลุ่ม', 'หัวหน้ากลุ่มงานอำนวยการ', id('กลุ่มงานอำนวยการ'), {positionType: 'วิชาการ'})
   const names = async (office: Office, unitId = treasury) =>
-    (await listDocumentSigners(deps, deps.db, {offices: [office], unitId, matter: 'purchase'})).map(
+    (await listSigners(deps, deps.db, {offices: [office], unitId, matter: 'purchase'}, deps.clock.today())).map(
       ({lines}) => lines[0],
     )
   t.deepEqual(await names('governor'), ['(นายวิชัย ใจดี)'])
@@ -66,10 +68,10 @@ test('an unregistered signer can be entered by name with a scan, but must not be
   const office = await setUpPaperSigningOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.waiting()
-  const typed = {...approved, signer: 'typed', signerName: 'นางมาลี มั่นคง', signerCapacity: 'acting-for'}
+  const typed = {...approved, signer: 'นางมาลี มั่นคง', signerCapacity: 'acting-for'}
   const refused = async (more: object) => extractErrorFields(await office.record(paper, {...typed, ...more}, front))
-  for (const signerName of ['', 'เสมียนตรา', 'หน้าห้อง', 'วิชัย  ใจดี'])
-    t.deepEqual(await refused({signerName}), ['signerName', 'signerPost'], signerName)
+  for (const signer of ['', 'เสมียนตรา', 'หน้าห้อง', 'วิชัย  ใจดี'])
+    t.deepEqual(await refused({signer}), ['signer', 'signerPost'], signer)
   const whole = {...typed, signerPost: 'ปลัดจังหวัดมุกดาหาร'}
   t.deepEqual(extractErrorFields(await front.client.post(`${paper}/paper`, {...whole, version: '1'})), ['scan'])
   t.is((await office.record(paper, whole, front)).status, 303)
@@ -79,36 +81,44 @@ test('an unregistered signer can be entered by name with a scan, but must not be
   ])
 })
 
-test('a manually entered signer is suggested again only to users who can see a request with that signature', async (t) => {
-  const office = await setUpPaperSigningOffice(t)
-  const front = await office.staff('front-office', 'หน้าห้อง')
-  const stranger = await office.staff(null, 'ผู้เสนออื่น')
-  const signerName = 'นางมาลี มั่นคง'
-  for (const pen of [
-    {signer: 'typed', signerName},
-    {signer: office.governorId, signerName: ''},
-  ])
-    t.is((await office.record(await office.waiting(), {...approved, ...pen}, front)).status, 303)
-  async function offered({client}: typeof front, path: string) {
-    const {status, text} = await client.get(path)
-    t.is(status, 200)
-    return [...text.matchAll(/<option value="([^"]+)"><\/option>/g)].map(([, name]) => name)
+test('a typed signer is not offered for any other request', async (t) => {
+  const {clerk, waiting, record} = await setUpPaperSigningOffice(t)
+  const signed = await waiting()
+  t.is((await record(signed, {...approved, signer: 'นางมาลี มั่นคง'})).status, 303)
+  t.regex((await clerk.client.get(signed)).text, /มั่นคง/)
+  const paper = await waiting()
+  for (const path of [`${paper}/paper`, `/decisions/folder?papers=${paper.slice(-26)}`]) {
+    const {text} = await clerk.client.get(path)
+    t.regex(text, /วิชัย/)
+    t.notRegex(text, /มั่นคง/)
   }
-  const paper = await office.waiting()
-  t.deepEqual(await offered(front, `${paper}/paper`), [signerName])
-  t.deepEqual(await offered(office.clerk, `/decisions/folder?papers=${paper.split('/').at(-1)}`), [signerName])
-  t.deepEqual(await offered(stranger, `${await office.waiting({by: stranger})}/paper`), [])
 })
 
-test('a mistyped signer is no longer suggested once the signature is withdrawn', async (t) => {
-  const {clerk, waiting, record, versionOf} = await setUpPaperSigningOffice(t)
-  const paper = await waiting({route: 'long'})
-  const next = await waiting({route: 'long'})
-  await record(paper, {signer: 'typed', signerName: 'นางมาลี มั่นคว', outcome: 'agree', signedOn: '12/1/2570'})
-  t.regex((await clerk.client.get(`${next}/paper`)).text, /มั่นคว/)
-  const stepId = (await readApprovalPage(clerk, paper)).steps[1].id
-  await clerk.client.post(`${paper}/mistake`, {stepId, reason: 'พิมพ์ผิด', version: await versionOf(paper)})
-  t.notRegex((await clerk.client.get(`${next}/paper`)).text, /มั่นคว/)
+test('the signer field keeps a typed name after an error, and prefers a chosen signer to a text left in its box', async (t) => {
+  const office = await setUpPaperSigningOffice(t)
+  const {clerk, governorId, waiting} = office
+  const name = 'นางมาลี มั่นคง'
+  const send = (paper: string, signer: string[], signedOn = approved.signedOn) =>
+    clerk.client.upload(`${paper}/paper`, {...approved, signer, signedOn, version: '1'}, sampleScanUpload)
+  async function readShown(paper: string, signer: string[]) {
+    const refused = await send(paper, signer, '16/1/2570')
+    t.true(extractErrorFields(refused).includes('signedOn'))
+    const form = parseHtmlForms(refused.text, paper).find(({action}) => action.endsWith('/paper'))
+    return form?.fields.filter((each) => each.name === 'signer').map(({value}) => value)
+  }
+  for (const [sent, shown, line] of [
+    [['', name], ['', name], `(${name})`],
+    [[governorId, ''], [governorId, ''], '(นายวิชัย ใจดี)'],
+    [[governorId, name], [governorId, ''], '(นายวิชัย ใจดี)'],
+  ] as [string[], string[], string][]) {
+    const paper = await waiting()
+    t.deepEqual(await readShown(paper, sent), shown)
+    t.is((await send(paper, sent)).status, 303)
+    t.is((await loadLastSignatureLines(office, paper))[0], line)
+  }
+  const paper = await waiting()
+  t.deepEqual(await readShown(paper, ['', '']), ['', ''])
+  t.deepEqual(extractErrorFields(await send(paper, ['', ''])), ['signer'])
 })
 
 test('two people without accounts can sign for the two parties, but one person cannot sign for both', async (t) => {
@@ -121,8 +131,8 @@ test('two people without accounts can sign for the two parties, but one person c
     'outcome-2': 'sign',
     'signedOn-2': '12/1/2570',
   }
-  t.is((await office.record(paper, {...sides, 'signer-2': 'typed', 'signerName-2': 'นายสมศรี ใจดี'})).status, 422)
-  const outsider = {signer: 'typed', signerName: 'นายนอก ทะเบียน', 'signer-2': 'typed', 'signerName-2': 'นอก ทะเบียน'}
+  t.is((await office.record(paper, {...sides, 'signer-2': 'นายสมศรี ใจดี'})).status, 422)
+  const outsider = {signer: 'นายนอก ทะเบียน', 'signer-2': 'นอก ทะเบียน'}
   t.is((await office.record(paper, {...sides, ...outsider})).status, 403)
   t.is((await office.record(paper, {...sides, 'signer-2': office.governorId})).status, 303)
 })
@@ -131,18 +141,19 @@ test('the front office can record a signature without a scan, and the front offi
   const office = await setUpPaperSigningOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.waiting()
-  t.is((await front.client.upload(`${paper}/scans`, {}, sampleScanUpload)).status, 403, 'nothing is signed yet')
+  t.is((await readApprovalPage(front, paper)).addScan, null, 'nothing is signed yet')
   t.is((await front.client.post(`${paper}/paper`, {...approved, signer: office.governorId, version: '1'})).status, 303)
   t.true((await readApprovalPage(office.clerk, paper)).lacksScan)
-  t.is((await office.auditor.client.upload(`${paper}/scans`, {}, sampleScanUpload)).status, 404)
-  for (const {client} of [front, office.clerk])
-    t.is((await client.upload(`${paper}/scans`, {}, sampleScanUpload)).status, 303)
+  const {addScan} = await readApprovalPage(front, paper)
+  const attach = ({client}: typeof front, fields = {}) => submitSignatureForm(client, addScan, fields, signatureScan)
+  t.is((await attach(office.auditor)).status, 404)
+  for (const each of [front, office.clerk]) t.is((await attach(each)).status, 303)
   t.like(await readApprovalPage(office.clerk, paper), {lacksScan: false, files: {length: 2}})
 
   const wrong = {wrongScans: (await readApprovalPage(office.clerk, paper)).files[0].id, reason: 'แนบผิดฉบับ'}
-  t.is((await front.client.upload(`${paper}/scans`, wrong, sampleScanUpload)).status, 403, 'it may not read them')
-  t.is((await office.clerk.client.upload(`${paper}/scans`, {...wrong, wrongScans: 'x'}, sampleScanUpload)).status, 422)
-  t.is((await office.clerk.client.upload(`${paper}/scans`, wrong, sampleScanUpload)).status, 303)
+  t.deepEqual(extractErrorFields(await attach(front, wrong)), ['wrongScans'], 'it may not read them')
+  t.is((await attach(office.clerk, {...wrong, wrongScans: 'x'})).status, 422)
+  t.is((await attach(office.clerk, wrong)).status, 303)
   t.is((await office.clerk.client.get(`/files/${wrong.wrongScans}`)).status, 404)
 })
 
@@ -153,7 +164,10 @@ test('a wrongly recorded signature can be withdrawn with a reason, unless an on-
   const paper = await office.waiting({route: 'long'})
   const steps = async () => (await readApprovalPage(clerk, paper)).steps
   const takeBack = async (at: number, by = clerk, reason = 'พิมพ์ผิด') =>
-    by.client.post(`${paper}/mistake`, {stepId: (await steps())[at].id, reason, version: await office.versionOf(paper)})
+    by.client.post(await findStepWithdrawalPath(office.deps, paper, at), {
+      reason,
+      version: await office.versionOf(paper),
+    })
   const agreed = {signer: chiefId, outcome: 'agree', signedOn: '13/1/2570'}
   await office.record(paper, agreed)
   await office.record(paper, {
@@ -173,7 +187,7 @@ test('a wrongly recorded signature can be withdrawn with a reason, unless an on-
   await signRequestOnScreen(office, deputy, paper, {outcome: 'agree'})
   t.is((await takeBack(1)).status, 403)
   await office.record(paper, {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'})
-  t.is((await takeBack(1)).status, 422)
+  t.is((await takeBack(1)).status, 403)
   t.regex((await takeBack(3)).text, /มีผลต่อข้อมูลต้นเรื่องแล้ว/, 'a purchase cannot be opened again')
 })
 
@@ -183,6 +197,6 @@ test('the governor named in the personnel register is suggested as the signer of
   const waiting = await staff('chief-auditor', 'ผู้รอยืนยัน')
   const ofWaiting = deps.db.updateTable('roleGrant').where('role', '=', 'chief-auditor')
   await ofWaiting.set({awaitsSecond: 1, confirmedAt: null}).execute()
-  t.regex((await hr.client.get('/role-orders/new')).text, /<option value="นายวิชัย ใจดี"/)
+  t.regex((await hr.client.get('/role-orders/new')).text, /name="signer" type="radio" value="นายวิชัย ใจดี"/)
   t.regex((await waiting.client.get('/account')).text, /รอการยืนยัน/)
 })

@@ -8,6 +8,7 @@ import {consoleCaller} from '../../support/console.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {extractErrorFields} from '../../support/services/pen-office.ts'
+import {submitSignatureForm} from '../../support/services/signatures.ts'
 import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 const letter = 'มห 0017.5/1450'
@@ -37,31 +38,29 @@ test('the submitter can give a decided memorandum its document number, which is 
   const request = await proposed()
   await signRequestOnScreen(office, governor, request, {outcome: 'approve'})
   const form = `${request}/number`
-  t.is((await governor.client.post(form, {letter, version: '0'})).status, 403)
-  t.deepEqual(extractErrorFields(await clerk.client.post(form, {letter: '', version: '0'})), ['letter'])
-  t.is((await clerk.client.post(form, {letter, version: '0'})).status, 303)
+  t.is((await governor.client.post(form, {paperNumber: letter, version: '0'})).status, 403)
+  t.deepEqual(extractErrorFields(await clerk.client.post(form, {paperNumber: '', version: '0'})), ['paperNumber'])
+  t.is((await clerk.client.post(form, {paperNumber: letter, version: '0'})).status, 303)
   t.true((await fetchPrintedDocumentText(governor.client, `${request}/print`)).includes(letter))
-  t.deepEqual(extractErrorFields(await clerk.client.post(form, {letter: 'มห 0017.5/1', version: '1'})), ['reason'])
-  t.is((await clerk.client.post(form, {letter: 'มห 0017.5/1', reason: 'พิมพ์ผิด', version: '0'})).status, 409)
+  const correct = (fields = {}) => submitSignatureForm(clerk.client, form, {paperNumber: 'มห 0017.5/1', ...fields})
+  t.deepEqual(extractErrorFields(await correct()), ['reason'])
+  t.is((await correct({reason: 'พิมพ์ผิด', version: '0'})).status, 409)
+  const listNumbers = () =>
+    deps.db.selectFrom('signature').select('paperNumber').where('source', '=', 'original').execute()
+  t.deepEqual(await listNumbers(), [{paperNumber: letter}])
   const {subject, subjectId} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
   await transact(deps, await consoleCaller(deps), (tx) => wipeDataAttachedToRecords(tx, {[subject]: [subjectId]}))
-  t.deepEqual(await deps.db.selectFrom('signedOriginal').select('id').execute(), [])
+  t.deepEqual(await listNumbers(), [])
 })
 
-test('a number already used by another memorandum needs confirmation, but saving a memorandum’s own number again does not', async (t) => {
+test('a number already used by another memorandum needs confirmation, but a memorandum’s own number is only reported as unchanged', async (t) => {
   const {clerk, proposed} = await setUpApprovalOffice(t)
-  const send = async (request: string) => {
-    const {form} = (await clerk.client.getJson(`${request}/number`)).json()
-    return clerk.client.post(`${request}/number`, {
-      letter,
-      reason: 'ตรวจซ้ำ',
-      version: String(form.version),
-      confirmed: '',
-    })
-  }
+  const send = (request: string) =>
+    submitSignatureForm(clerk.client, `${request}/number`, {paperNumber: letter, reason: 'ตรวจซ้ำ', confirmed: ''})
   const first = await proposed()
   t.is((await send(first)).status, 303)
-  t.is((await send(first)).status, 303)
+  const again = await send(first)
+  t.deepEqual([again.status, again.text.includes(translator('th')('paperRecord.problem.unchanged'))], [409, true])
   t.true((await send(await proposed())).text.includes(translator('th')('original.question.duplicate', {letter})))
 })
 

@@ -82,7 +82,7 @@ test('a paper signer must have had authority on the signing date, including unde
   t.is((await on('15/1/2570', ended)).status, 422, 'ended on this day')
   t.is((await on('13/1/2570', office.chief)).status, 422)
   t.is((await on('13/1/2570')).status, 303)
-  const step = await office.deps.db.selectFrom('decisionStep').select(['mandateId', 'capacity']).executeTakeFirst()
+  const step = await office.deps.db.selectFrom('signature').select(['mandateId', 'capacity']).executeTakeFirst()
   t.deepEqual(step, {mandateId: order, capacity: 'acting-for'})
 })
 

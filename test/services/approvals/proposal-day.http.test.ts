@@ -48,12 +48,12 @@ test('a signature dated before the request’s submission is accepted once the s
   const request = await office.proposed({route: 'deputy'})
   const form = (await readPageJson(clerk, request)).correctDate
   const opinion = {signer: deputy, outcome: 'agree', signedOn: '8/1/2570'}
-  await postAndAssertAccepted(t, clerk, `${request}/number`, {letter: 'มห 0017/5', version: '0'})
+  await postAndAssertAccepted(t, clerk, `${request}/number`, {paperNumber: 'มห 0017/5', version: '0'})
   t.regex((await postPaperSignature(office, clerk, request, opinion)).text, /แก้ไขวันที่เสนอ/)
   const correction = {proposedOn: '5/1/2570', reason, version: '1'}
   t.is((await governor.client.post(form, correction)).status, 403)
   await postAndAssertAccepted(t, clerk, form, correction)
-  t.like(await office.deps.db.selectFrom('signedOriginal').selectAll().execute(), [{signedOn: '2027-01-05'}])
+  t.like(await office.deps.db.selectFrom('signature').selectAll().execute(), [{doneOn: '2027-01-05'}])
   t.is((await postPaperSignature(office, clerk, request, opinion)).status, 303)
   t.deepEqual(await refusedFields(clerk, form, {proposedOn: '9/1/2570', reason, version: '3'}), ['proposedOn'])
   await postPaperSignature(office, clerk, request, {...opinion, signer: governor, outcome: 'approve'})

@@ -4,6 +4,7 @@ import {paperApprovalInput, submitWithScan} from '../../support/modules/audit/au
 import {postAndAssertAccepted} from '../../support/modules/audit/audit-plans.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
 import {extractErrorFields, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
+import {submitSignatureForm} from '../../support/services/signatures.ts'
 import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 const letter = 'มห 0017.5/88'
@@ -42,8 +43,8 @@ test('withdrawing a wrongly entered paper signature also removes the document nu
   const {chief, charter, print, record, approved, versionOf} = await draftedCharter(t)
   const request = await postAndAssertAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.is((await record(request, {...approved, letter, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
-  const stepId = (await readApprovalPage(chief, request)).steps[0].id
-  await chief.client.post(`${request}/mistake`, {stepId, reason: 'ผิดเรื่อง', version: await versionOf(request)})
+  const {withdraw} = (await readApprovalPage(chief, request)).steps[0]
+  await chief.client.post(withdraw, {reason: 'ผิดเรื่อง', version: await versionOf(request)})
   t.is((await record(request, approved, chief)).status, 303)
   t.notRegex((await chief.client.get(print)).text, /0017\.5\/88|ตัดวรรคท้าย/)
 })
@@ -53,10 +54,14 @@ test('entering an approval that was signed on paper adds its number and scan to 
   const paper = {...paperApprovalInput, signer: 'นายวิชัย ใจดี'}
   t.is((await submitWithScan(chief.client, `${charter}/from-paper`, paper)).status, 303)
   t.true((await fetchPrintedDocumentText(chief.client, print)).includes(paper.paperNumber))
-  const {id} = await deps.db.selectFrom('paperRecord').select('id').where('fromPaper', '=', 1).executeTakeFirstOrThrow()
+  const {id} = await deps.db
+    .selectFrom('signature')
+    .select('id')
+    .where('source', '=', 'entry')
+    .executeTakeFirstOrThrow()
   for (const paperNumber of [paper.paperNumber, letter]) {
     const correction = {...paper, doneOn: '24/9/2569', paperNumber, reason: 'พิมพ์ผิด'}
-    t.is((await submitWithScan(chief.client, `/recorded-later/${id}/correction`, correction, [])).status, 303)
+    t.is((await submitWithScan(chief.client, `/signatures/${id}/correction`, correction, [])).status, 303)
     t.true((await fetchPrintedDocumentText(chief.client, print)).includes(paperNumber))
     t.truthy(await scanFor(chief))
   }
@@ -65,12 +70,12 @@ test('entering an approval that was signed on paper adds its number and scan to 
 test('a document number entered while approval is pending appears on the archived memorandum', async (t) => {
   const {chief, charter, print, record, approved} = await draftedCharter(t)
   const request = await postAndAssertAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
-  t.is((await chief.client.post(`${request}/number`, {letter, version: '0'})).status, 303)
+  t.is((await chief.client.post(`${request}/number`, {paperNumber: letter, version: '0'})).status, 303)
   t.is((await record(request, {...approved, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
   for (const address of [print, `${request}/print`])
     t.true((await fetchPrintedDocumentText(chief.client, address)).includes(letter))
-  const correction = {letter: 'มห 0017.5/89', reason: 'พิมพ์ผิด', version: '2'}
-  t.is((await chief.client.post(`${request}/number`, correction)).status, 303)
+  const correction = {paperNumber: 'มห 0017.5/89', reason: 'พิมพ์ผิด'}
+  t.is((await submitSignatureForm(chief.client, `${request}/number`, correction)).status, 303)
   for (const address of [print, `${request}/print`])
     t.regex(await fetchPrintedDocumentText(chief.client, address), /0017\.5\/89/)
   t.regex((await chief.client.get(print)).text, /ตัดวรรคท้าย/)

@@ -2,7 +2,8 @@ import test from 'ava'
 import {type Reader, transact} from '#core'
 import {findAccountActor} from '#services/accounts'
 import {type DecisionTable, isSuccessfulDecisionState, listDecisionSteps} from '#services/approvals'
-import {assertSignerCorrectable, correctPaperSigner} from '#services/approvals/signer-correction.actions.ts'
+import {correctSignature} from '#services/signatures/correction.actions.ts'
+import {loadSignatureEditor} from '#services/signatures/entry.editor.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {sampleScanUpload} from '../../support/services/pen-office.ts'
 import {toUpload} from '../../support/services/uploads.ts'
@@ -23,7 +24,7 @@ async function listStoredTexts(db: Reader, {id, subjectId}: DecisionTable): Prom
   const texts = new Map(editions.map(({kind, sheet}) => [kind, sheet]))
   for (const name of ['risk_plan', 'control_report', 'gift_policy', 'docket_step', 'link']) {
     const row = await db
-      .selectFrom(name as 'decisionStep')
+      .selectFrom(name as 'riskPlan')
       .select('signature')
       .where('id', '=', subjectId)
       .executeTakeFirst()
@@ -39,25 +40,29 @@ test('for every type of request in the example, a corrected signer replaces the 
   const stale: string[] = []
   const places = new Set<string>()
   for (const decision of await db.selectFrom('decision').selectAll().orderBy('id', 'desc').execute()) {
-    const {id, matter, state, proposedBy, version} = decision
+    const {id, matter, state, proposedBy} = decision
     if (corrected.has(matter) || !isSuccessfulDecisionState(state)) continue
-    const isCorrectable = await assertSignerCorrectable(db, decision).then(
-      () => true,
-      () => false,
-    )
     const actor = await findAccountActor(db, proposedBy ?? '', deps.clock.today())
     const step = (await listDecisionSteps(db, id)).findLast((each) => each.state === 'done')
-    if (!isCorrectable || !actor || !step) continue
-    await db.updateTable('decisionStep').set({onPaper: 1}).where('id', '=', step.id).execute()
+    if (!actor || !step?.signatureId) continue
+    const {signatureId} = step
+    await db
+      .updateTable('signature')
+      .set({source: 'paper'})
+      .where('id', '=', signatureId)
+      .where('source', '=', 'screen')
+      .execute()
     const old = `(${step.signedByName})`
     const signed = (await listStoredTexts(db, decision)).filter(([, text]) => text.includes(old))
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-    const scan = toUpload(sampleScanUpload)
-    const input = {stepId: step.id, signer: 'typed', signerName, scan, reason: 'เลือกผิด', version}
+    const {power, signature} = await loadSignatureEditor(deps, caller, signatureId)
+    if (!power || signature?.source !== 'paper') continue
+    const scans = [toUpload(sampleScanUpload)]
+    const input = {...signature, signer: signerName, scans, wrongScans: [], reason: 'เลือกผิด'}
     let after = new Map<string, string>()
     // A proposer's own matter is refused at the commit, until a second person confirms it.
     await transact(deps, caller, async (tx) => {
-      await correctPaperSigner(tx, deps, id, input)
+      await correctSignature(tx, deps, await loadSignatureEditor({...deps, db: tx.db}, caller, signatureId), input)
       after = new Map(await listStoredTexts(tx.db, decision))
     }).catch((error) => t.regex(error.message, /needs a second person/, matter))
     for (const [place] of signed) {

@@ -1,8 +1,7 @@
 import test from 'ava'
 import {accountById} from '#services/accounts'
-import {listDocumentSigners, loadUnitHeadSigningPolicy} from '#services/approvals'
-import {identifySigner} from '#services/from-paper'
 import {runJobs, scheduleJob} from '#services/jobs'
+import {identifySigner, listSigners, loadUnitHeadSigningPolicy} from '#services/signatures'
 import {loadLastSignatureLines, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {extractErrorFields, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
@@ -12,10 +11,9 @@ for (const foundBy of ['post', 'role'])
     const {deps, home, clerk, staff, governorId, waiting, record} = await setUpPaperSigningOffice(t)
     const account = foundBy === 'role' ? await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId}) : null
     await deps.db.updateTable('official').set({retiresOn: '2027-01-12'}).where('id', '=', governorId).execute()
-    const signerOn = async (day: string) =>
-      (await listDocumentSigners(deps, deps.db, {unitId: home, matter: '', day}))[0].name
+    const signerOn = async (day: string) => (await listSigners(deps, deps.db, {unitId: home, matter: ''}, day))[0]?.name
     t.is(await signerOn('2027-01-11'), 'นายวิชัย ใจดี')
-    t.is(await signerOn('2027-01-12'), null)
+    t.is(await signerOn('2027-01-12'), undefined)
     const request = await waiting()
     t.notRegex(await fetchPrintedDocumentText(clerk.client, `${request}/print`), /วิชัย/)
     const approved = {signer: account?.accountId ?? governorId, outcome: 'approve'}

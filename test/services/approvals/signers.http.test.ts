@@ -3,7 +3,7 @@ import {type Database, type Deps, transact, translator} from '#core'
 import {findAccountActor} from '#services/accounts'
 import {listDecisionSteps, loadApprovalKinds, submitForApproval} from '#services/approvals'
 import {currentStep, listStepOutcomes, loadApprovalKind} from '#services/approvals/decision.ts'
-import {listEligibleSigners} from '#services/approvals/paper-signers.ts'
+import {listStepSigners} from '#services/approvals/request-signer.ts'
 import {runJobs} from '#services/jobs'
 import {formatDay} from '#thai'
 import {absenceRulePath, setUpComplianceOffice} from '../../modules/compliance/law-office.ts'
@@ -166,8 +166,7 @@ for (const [matter, office] of Object.entries(offices))
       const signature = {outcome: listStepOutcomes(step.kind)[0], signedOn: formatDay(clock.today(), 'th', 'short')}
       const record = (who: Record<string, string>) =>
         submitWithScan(typist, `/decisions/${id}/paper`, {...signature, ...who}, [{...sampleScanUpload, field: 'scan'}])
-      const refusal = async (signerName: string) =>
-        extractFieldError(await record({signer: 'typed', signerName}), 'signerName')
+      const refusal = async (signer: string) => extractFieldError(await record({signer}), 'signer')
       if (step === steps.at(-1)) {
         t.is(await refusal(actor.name), thai('decision.problem.ownName'))
         if (other) t.is(await refusal(other.name), thai('paperRecord.signer.concerned'))
@@ -175,7 +174,7 @@ for (const [matter, office] of Object.entries(offices))
         for (const signer of [proposedBy ?? '', powerless])
           t.not(extractFieldError(await record({signer}), 'signer'), '')
       }
-      const [holder] = await listEligibleSigners(deps, db, step, clock.today())
+      const [holder] = await listStepSigners(deps, db, step, clock.today())
       const answer = await record({signer: holder?.id ?? ''})
       t.is(answer.status, 303, extractErrorText(answer.text))
       if (isAwaitingVerification(answer))

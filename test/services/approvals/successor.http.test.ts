@@ -6,6 +6,7 @@ import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {replaceAccountRoles} from '../../support/people.ts'
 import {loadCurrentCaller, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {requestIdFromPath, sampleScanUpload, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
+import {signatureScan, submitSignatureForm} from '../../support/services/signatures.ts'
 
 const pay = /31,230/
 
@@ -126,7 +127,7 @@ test('a scan that covers several approval requests can be opened only by users w
   const [{href}] = (await readApprovalPage(governor, purchase)).files
   t.is((await governor.client.get(href)).status, 200)
   t.is((await clerk.client.get(href)).status, 404)
-  await clerk.client.upload(`${purchase}/scans`, {}, sampleScanUpload)
+  await submitSignatureForm(clerk.client, (await readApprovalPage(clerk, purchase)).addScan, {}, signatureScan)
   const [shared, own] = (await readApprovalPage(clerk, purchase)).files
   t.is(shared.href, '')
   t.is((await clerk.client.get(own.href)).status, 200)

@@ -19,8 +19,8 @@ import {
 } from '../../support/modules/performance/agreements.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
-import {sampleFileBytes} from '../../support/services/files.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {signatureScan, submitSignatureForm} from '../../support/services/signatures.ts'
 
 type Typed = Record<string, string | string[]>
 const correctionReason = 'พิมพ์ไม่ตรงกับกระดาษ'
@@ -228,11 +228,11 @@ test('an agreement’s responsible party cannot remove a scan from its approval 
   const path = await drafted()
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   const request = await proposed(path)
-  const scan = {field: 'scan', name: 'คำรับรอง.pdf', bytes: sampleFileBytes.pdf}
-  await hr.client.upload(`${request}/scans`, {}, scan)
+  const form = (await readPageJson(hr, request)).addScan
+  await submitSignatureForm(hr.client, form, {}, signatureScan)
   const wrong = {wrongScans: (await readPageJson(hr, request)).files[0].id, reason: 'แนบผิด'}
-  t.regex((await head.client.upload(`${request}/scans`, wrong, scan)).text, /ต้องให้ผู้อื่นเป็นผู้ลบ/)
-  t.is((await hr.client.upload(`${request}/scans`, wrong, scan)).status, 303)
+  t.regex((await submitSignatureForm(head.client, form, wrong, signatureScan)).text, /ต้องให้ผู้อื่นเป็นผู้ลบ/)
+  t.is((await submitSignatureForm(hr.client, form, wrong, signatureScan)).status, 303)
 })
 
 const yesOrNo = {direction: 'yes-no', target1: '', target2: '', target3: '', target4: '', target5: ''}

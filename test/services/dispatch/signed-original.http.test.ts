@@ -11,10 +11,11 @@ import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts
 import {agendaItemInput, setUpMeetingForToday} from '../../support/modules/committee/meetings.ts'
 import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
+import {listRemovableScans, submitSignatureForm} from '../../support/services/signatures.ts'
 import {type ReceivedMail, setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
 import {toUpload} from '../../support/services/uploads.ts'
 
-const scan = {field: 'scan', name: 'scan.pdf', bytes: sampleFileBytes.pdf}
+const scan = {field: 'scans', name: 'scan.pdf', bytes: sampleFileBytes.pdf}
 const outside = {addresses: 'saraban@example.go.th'}
 const signerChanges = 'ขีดฆ่าประโยคสุดท้าย'
 const hasScan = (mail?: ReceivedMail) => mail?.attachments.some(({content}) => content.equals(scan.bytes))
@@ -58,7 +59,7 @@ const recordScan = (deps: Deps, kind: string, subject: string, subjectId: string
 
 test('an email attaches both the signed scan and the generated document, or only the scan if the signer changed the wording', async (t) => {
   const {client, form, original} = await urgentNotice(t)
-  t.is((await client.upload(original, {version: '0'}, scan)).status, 303)
+  t.is((await submitSignatureForm(client, original, {}, scan)).status, 303)
   const both = await form.send()
   t.true(hasScan(both))
   t.regex(await form.text(), /แนบไฟล์สแกนต้นฉบับที่ลงนาม พร้อมสำเนาจากระบบ/)
@@ -67,13 +68,14 @@ test('an email attaches both the signed scan and the generated document, or only
   t.regex(both?.attachments[0]?.filename ?? '', /^ต้นฉบับ มห 0017\.6-1 .*\.pdf$/)
   t.regex(both?.attachments[1]?.filename ?? '', /^มห 0017\.6-1 .*\.docx$/)
 
-  t.is((await client.post(original, {signerChanges, reason: 'เพิ่มเติม', version: '1'})).status, 303)
+  t.is((await submitSignatureForm(client, original, {signerChanges})).status, 303)
   t.regex(await form.text(), /แนบเฉพาะไฟล์สแกน/)
   const changed = await form.send()
   t.true(hasScan(changed))
   t.is(changed?.attachments.length, 1)
 
-  t.is((await client.post(original, {signerChanges, removeScan: 'on', reason: 'ผิดไฟล์', version: '2'})).status, 303)
+  const wrongScans = await listRemovableScans(client, original)
+  t.is((await submitSignatureForm(client, original, {wrongScans, reason: 'ผิดไฟล์'})).status, 303)
   t.regex(await form.text(), /สำเนานี้ไม่มีถ้อยคำที่ผู้ลงนามแก้ไข/)
   t.false(hasScan(await form.send()))
 })
@@ -84,13 +86,13 @@ for (const [fault, change, reason] of [
 ] as const)
   test(`a scan that is ${fault} is not attached, and the email cannot be sent at all if the signer changed the wording`, async (t) => {
     const {deps, client, form, original} = await urgentNotice(t)
-    await client.upload(original, {version: '0'}, scan)
+    await submitSignatureForm(client, original, {}, scan)
     await writeFixtureInTransaction(deps, (_, tx) =>
       tx.db.updateTable('file').set(change).where('subject', '=', 'IssuedPaper').execute(),
     )
     t.regex(await form.text(), reason)
     t.is((await form.send())?.attachments.length, 1)
-    await client.post(original, {signerChanges, reason: 'เพิ่มเติม', version: '1'})
+    await submitSignatureForm(client, original, {signerChanges})
     t.is((await form.post()).status, 409)
   })
 

@@ -1,7 +1,9 @@
 import test from 'ava'
 import {buildQrCodeDataUrl} from '#lib'
 import {wipeDataAttachedToRecords} from '#services/disposal'
+import {buildEditionSignature} from '#services/documents/original/archived-signature.ts'
 import {changeSettings} from '#services/settings'
+import {insertSignature} from '#services/signatures'
 import {redactPathForLog} from '../../../src/web/http/request.ts'
 import {downloadBytes} from '../../support/formats/pdf.ts'
 import {readWordPart, readWordXml} from '../../support/formats/word.ts'
@@ -88,8 +90,9 @@ test('if the signer changed the text, the verification page says that the signed
   const {deps, client, issue} = await setUpDocumentArchive(t)
   const {row, check} = await issue(letter)
   t.notRegex((await client.get(check)).text, /ให้ถือตามต้นฉบับ/)
-  const original = {id: row.id, letter: null, signedOn: null, signerChanges: 'ตัดข้อสอง', fileId: null, version: 1}
-  await deps.db.insertInto('signedOriginal').values(original).execute()
+  await writeFixtureInTransaction(deps, (db, tx) =>
+    insertSignature(db, {...buildEditionSignature(tx, row, null), signerChanges: 'ตัดข้อสอง'}),
+  )
   const {text} = await client.get(check)
   t.regex(text, /ให้ถือตามต้นฉบับ/)
   t.notRegex(text + (await client.getJson(check)).text, /ตัดข้อสอง/)

@@ -6,7 +6,7 @@ import {idFromPath} from '../../support/modules/audit/audit-plans.ts'
 import {setUpEngagementWithUsers} from '../../support/modules/audit/engagement-walk.ts'
 import {findWordingEditorLink} from '../../support/modules/audit/rewording.ts'
 import {unescapeTemplateHtml} from '../../support/pages/html.ts'
-import {recordSignedCopy} from '../../support/services/signed-copies.ts'
+import {findSignedCopyForm, recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {submitEditedWording} from '../../support/services/wording.ts'
 
 async function signedReport(t: ExecutionContext) {
@@ -22,20 +22,20 @@ async function signedReport(t: ExecutionContext) {
 
 test('signed copies are listed by their dates, and can be corrected and withdrawn', async (t) => {
   const {client, form, listed, isTaken} = await signedReport(t)
-  t.is((await client.post(form, {letter: 'มห 900', signedOn: '4/1/2570'})).status, 303)
+  t.is((await client.post(form, {paperNumber: 'มห 900', doneOn: '4/1/2570'})).status, 303)
   t.deepEqual(await listed(), ['มห 901', 'มห 900'])
   t.is((await client.get(`${form}/2/scan`)).status, 404)
-  t.true((await client.get(form)).text.includes(`${form}/1`))
-  t.is((await client.get(`${form}/1`)).status, 200)
+  const first = await findSignedCopyForm(client, form, 'มห 901')
+  t.is((await client.get(first)).status, 200)
 
-  const correction = {letter: 'มห 902', signedOn: '2/1/2570', reason: 'พิมพ์ผิด', version: '1'}
-  t.is((await client.post(`${form}/1`, correction)).status, 303)
-  t.is((await client.post(`${form}/1`, {...correction, letter: 'มห 903'})).status, 409)
+  const correction = {paperNumber: 'มห 902', doneOn: '2/1/2570', reason: 'พิมพ์ผิด', version: '1'}
+  t.is((await client.post(first, correction)).status, 303)
+  t.is((await client.post(first, {...correction, paperNumber: 'มห 903'})).status, 409)
   t.deepEqual(await listed(), ['มห 900', 'มห 902'])
   t.is((await client.get(`${form}/1/scan`)).status, 200)
   t.deepEqual([await isTaken('มห 901'), await isTaken('มห ๙๐๒')], [false, true])
 
-  t.is((await client.post(`${form}/1`, {...correction, withdraw: 'on', version: '2'})).status, 303)
+  t.is((await client.post(first.replace('correction', 'withdrawal'), {reason: 'ผิดฉบับ', version: '2'})).status, 303)
   t.deepEqual(await listed(), ['มห 900'])
   t.is((await client.get(`${form}/1/scan`)).status, 404)
   t.false(await isTaken('มห 902'))
@@ -43,9 +43,9 @@ test('signed copies are listed by their dates, and can be corrected and withdraw
 
 test('a signed copy needs a number or a scan and a date that is not in the future, and is accepted only for document types that Mukda does not archive itself', async (t) => {
   const {client, form} = await signedReport(t)
-  const valid = {letter: 'มห 900', signedOn: '4/1/2570'}
-  t.is((await client.post(form, {...valid, letter: ''})).status, 422)
-  t.is((await client.post(form, {...valid, signedOn: '16/1/2570'})).status, 422)
+  const valid = {paperNumber: 'มห 900', doneOn: '4/1/2570'}
+  t.is((await client.post(form, {...valid, paperNumber: ''})).status, 422)
+  t.is((await client.post(form, {...valid, doneOn: '16/1/2570'})).status, 422)
   t.is((await client.post(form.replace('follow-up-report', 'audit-notice'), valid)).status, 404)
   t.is((await client.post(form, valid)).status, 303)
 })
@@ -76,7 +76,7 @@ test('recording an older signed copy keeps the remark that was drafted for the n
   const {chief, client, form, engagement} = await signedReport(t)
   const print = `${engagement}/follow-up/print`
   await submitEditedWording(client, await findWordingEditorLink(chief, print), (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
-  t.is((await client.post(form, {letter: 'มห 800', signedOn: '5/10/2569'})).status, 303)
+  t.is((await client.post(form, {paperNumber: 'มห 800', doneOn: '5/10/2569'})).status, 303)
   t.regex((await client.get(print)).text, /ไตรมาสนี้/)
 })
 
@@ -85,7 +85,7 @@ test('a signed copy is listed with the period of the report that was printed', a
   const print = await client.get('/audit/findings/report?from=1/10/2569&to=31/12/2569')
   const [link = ''] = /\/documents\/[\w/-]+\/signed-copies[^"]*/.exec(unescapeTemplateHtml(print.text)) ?? []
   const {action, form} = (await client.getJson(link)).json()
-  await client.post(action, {letter: 'มห 900', signedOn: '4/1/2570', period: form.fields.period.value})
+  await client.post(action, {paperNumber: 'มห 900', doneOn: '4/1/2570', period: form.fields.period.value})
   const next = await client.get('/audit/findings/report?from=1/1/2570&to=15/1/2570')
   t.regex(next.text, /1 ต\.ค\. 2569 – 31 ธ\.ค\. 2569: ต้นฉบับที่ลงนาม ที่ มห 900/)
 })
@@ -93,13 +93,14 @@ test('a signed copy is listed with the period of the report that was printed', a
 test('a signed copy shows that the signer changed the text, and only the document’s authors can read the changes', async (t) => {
   const {client, auditor, form, engagement} = await signedReport(t)
   const page = async (reader = client) => (await reader.get(`${engagement}/follow-up/print`)).text
-  const copy = {letter: 'มห 900', signedOn: '4/1/2570'}
+  const copy = {paperNumber: 'มห 900', doneOn: '4/1/2570'}
   await client.post(form, {...copy, signerChanges: 'ตัดย่อหน้าท้าย'})
   t.regex(await page(auditor.client), /ผู้ลงนามได้แก้ไขถ้อยคำ/)
   t.notRegex(await page(auditor.client), /ตัดย่อหน้าท้าย/)
-  t.is((await client.post(`${form}/2`, {...copy, letter: 'มห 902', reason: 'พิมพ์ผิด', version: '1'})).status, 303)
+  const second = await findSignedCopyForm(client, form, 'มห 900')
+  t.is((await client.post(second, {...copy, paperNumber: 'มห 902', reason: 'พิมพ์ผิด', version: '1'})).status, 303)
   t.regex(await page(), /ผู้ลงนามได้แก้ไขถ้อยคำ.*ตัดย่อหน้าท้าย/)
-  await client.post(`${form}/2`, {...copy, signerChanges: '', reason: 'ผิดฉบับ', version: '2'})
+  await client.post(second, {...copy, signerChanges: '', reason: 'ผิดฉบับ', version: '2'})
   t.notRegex(await page(), /ผู้ลงนามได้แก้ไขถ้อยคำ/)
 })
 

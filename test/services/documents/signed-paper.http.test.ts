@@ -15,7 +15,7 @@ import {onceOf} from '../../support/database.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
 import {planEngagement, setUpEngagementWithUsers} from '../../support/modules/audit/engagement-walk.ts'
 import {deputyName, deputySignature, insertDeputyWithMandates} from '../../support/services/deputy.ts'
-import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
+import {openSignatureForm, signatureScan, submitSignatureForm} from '../../support/services/signatures.ts'
 import {fetchPrintedDocumentText, readEditorWording, submitEditedWording} from '../../support/services/wording.ts'
 
 const delegated = deputySignature('delegated')
@@ -55,21 +55,22 @@ async function draftNotice(t: ExecutionContext) {
 }
 
 test('a wrongly recorded signer is corrected in a further edition that keeps its text and its scan', async (t) => {
-  const {deps, chief, client, subjectId, engagement, governor, print, archive} = await draftNotice(t)
+  const {deps, client, subjectId, engagement, governor, print, archive} = await draftNotice(t)
   await archive(auditNoticeLetter)
   const before = await fetchPrintedDocumentText(client, print)
   const signerId = await insertDeputyWithMandates(deps, {kind: 'delegated'})
   await deps.db.updateTable('engagement').set({title: 'ชื่อใหม่'}).execute()
   const path = signedOriginalPath('audit-notice', subjectId, 1)
-  const kept = (await readPageJson(chief, path)).form.fields.signerId.value
-  for (const unchanged of [kept, `governor.${governor.accountId}`, 'governor.nobody'])
-    t.is((await client.post(path, {signerId: unchanged, version: '0'})).status, 422)
-  t.is((await client.upload(path, {signerId: kept, version: '0'}, buildNamedPdfUpload('s.pdf', 'scan'))).status, 303)
+  const kept = (await openSignatureForm(client, path)).form.fields.signer.value
+  t.is((await submitSignatureForm(client, path, {signer: kept})).status, 409)
+  for (const signer of [`governor.${governor.accountId}`, 'governor.nobody'])
+    t.is((await submitSignatureForm(client, path, {signer})).status, 422)
+  t.is((await submitSignatureForm(client, path, {signer: kept}, signatureScan)).status, 303)
   t.is((await listDocumentEditions(deps.db, 'audit-notice', subjectId)).length, 1)
 
-  const correction = {signerId, reason: 'ระบุผิด', version: '1'}
-  t.is((await client.post(path, correction)).status, 303)
-  t.is((await client.post(path, {...correction, version: '2'})).status, 409)
+  const correction = {signer: signerId, reason: 'ระบุผิด'}
+  t.is((await submitSignatureForm(client, path, correction)).status, 303)
+  t.is((await submitSignatureForm(client, path, correction)).status, 409)
   const squeeze = (text: string) => text.replace(/\s+/g, '')
   const after = await fetchPrintedDocumentText(client, print)
   t.is(squeeze(after), squeeze(before.replace('(ผู้ว่า)', delegated.join(''))))
@@ -84,9 +85,9 @@ test('a wrongly recorded signer is corrected in a further edition that keeps its
 
   await deps.db.deleteFrom('mandate').execute()
   const next = signedOriginalPath('audit-notice', subjectId, 2)
-  const {value, options} = (await readPageJson(chief, next)).form.fields.signerId
+  const {value, options} = (await openSignatureForm(client, next)).form.fields.signer
   t.true(options[0].label.includes(deputyName))
-  t.is((await client.post(next, {signerId: value, reason: 'ตรวจซ้ำ', version: '1'})).status, 303)
+  t.is((await submitSignatureForm(client, next, {signer: value, signerChanges: 'แก้คำสะกด'})).status, 303)
   t.is((await listDocumentEditions(deps.db, 'audit-notice', subjectId)).length, 2)
 })
 
@@ -112,9 +113,9 @@ for (const signerName of ['ผู้ว่า', null])
     })
     const signerId = await insertDeputyWithMandates(deps, {kind: 'delegated', fromDay: '2027-01-15'})
     const path = signedOriginalPath('variant', subjectId, 1)
-    const input = {signerId, letter: 'มห 77', version: '0'}
-    t.is((await client.post(path, {...input, signedOn: '14/1/2570'})).status, 422)
-    t.is((await client.post(path, {...input, signedOn: '15/1/2570'})).status, 303)
+    const input = {signer: signerId, paperNumber: 'มห 77', reason: 'ระบุผิด'}
+    t.is((await submitSignatureForm(client, path, {...input, doneOn: '14/1/2570'})).status, 422)
+    t.is((await submitSignatureForm(client, path, {...input, doneOn: '15/1/2570'})).status, 303)
     const {sheet, model} = await loadLastEdition()
     t.true(['มห 77', ...delegated].every((text) => sheet.includes(text)))
     t.notRegex(sheet, /\((ผู้ว่า|\s+)\)/)
@@ -125,16 +126,16 @@ test('a number that is stored beside the archive reaches the edition with the ne
   const {deps, client, subjectId, print, archive} = await draftNotice(t)
   await archive(auditNoticeLetter)
   const signerId = await insertDeputyWithMandates(deps, {kind: 'delegated'})
-  const input = {signerId, letter: 'มห 77', signedOn: '15/1/2570', version: '0'}
-  t.is((await client.post(signedOriginalPath('audit-notice', subjectId, 1), input)).status, 303)
+  const input = {signer: signerId, paperNumber: 'มห 77', doneOn: '15/1/2570', reason: 'ระบุผิด'}
+  t.is((await submitSignatureForm(client, signedOriginalPath('audit-notice', subjectId, 1), input)).status, 303)
   t.regex(await fetchPrintedDocumentText(client, print), new RegExp(`มห 77.*${deputyName}`, 's'))
 })
 
 test('the date of an unnumbered document can be corrected alone', async (t) => {
   const {client, subjectId, print, archive} = await draftNotice(t)
   await archive(auditNoticeLetter)
-  const input = {signedOn: '14/1/2570', version: '0'}
-  t.is((await client.post(signedOriginalPath('audit-notice', subjectId, 1), input)).status, 303)
+  const input = {doneOn: '14/1/2570', reason: 'ลงนามก่อนบันทึก'}
+  t.is((await submitSignatureForm(client, signedOriginalPath('audit-notice', subjectId, 1), input)).status, 303)
   t.regex(await fetchPrintedDocumentText(client, print), /14 มกราคม 2570/)
 })
 
@@ -143,16 +144,16 @@ test('a signed copy is listed with its signer, who can be corrected', async (t) 
   declare({isNeverArchived: true})
   const path = `/documents/variant/${subjectId}/signed-copies`
   const list = async () => (await client.getJson(path)).json().callout.items as {text: string; href: string}[]
-  const copy = {letter: 'มห 77', signedOn: '15/1/2570'}
-  t.is((await client.upload(path, copy, buildNamedPdfUpload('s.pdf', 'scan'))).status, 303)
+  const copy = {paperNumber: 'มห 77', doneOn: '15/1/2570'}
+  t.is((await client.upload(path, copy, signatureScan)).status, 303)
   t.regex((await list())[0]?.text ?? '', /มห 77.*ลงนามโดย ผู้ว่า$/)
   const signerId = await insertDeputyWithMandates(deps, {kind: 'delegated'})
-  const correction = {...copy, reason: 'ระบุผิด', version: '1'}
-  t.is((await client.post(`${path}/1`, {...correction, signerId})).status, 303)
+  const correction = {...copy, reason: 'ระบุผิด', signer: signerId}
+  t.is((await submitSignatureForm(client, (await list())[0]?.href ?? '', correction)).status, 303)
   const [corrected, ...others] = await list()
   t.deepEqual([corrected?.text.endsWith(deputyName), others], [true, []])
-  t.regex((await client.get(`${corrected?.href}/scan`)).text, /^%PDF/)
-  t.is((await client.post(path, {...copy, letter: 'มห 78', signerId: `governor.${governor.accountId}`})).status, 303)
+  t.regex((await client.get(`${path}/1/scan`)).text, /^%PDF/)
+  t.is((await client.post(path, {...copy, paperNumber: 'มห 78', signer: `governor.${governor.accountId}`})).status, 303)
   t.regex((await list())[0]?.text ?? '', /มห 78.*ลงนามโดย ผู้ว่า$/)
 })
 
@@ -163,9 +164,9 @@ test('the editor of a document without wording offers only its signer, head and 
   const editor = editDocumentWordingPath('variant', subjectId)
   const {title, form} = await readPageJson(chief, editor)
   t.is(title, 'เปลี่ยนผู้ลงนามหรือผู้รับ')
-  t.deepEqual(Object.keys(form.fields), ['signerId', 'subject', 'to', 'references', 'enclosed', 'copies'])
+  t.deepEqual(Object.keys(form.fields), ['signer', 'subject', 'to', 'references', 'enclosed', 'copies'])
   t.notRegex((await client.get(editor)).text, /name="preview"|ช่องข้อมูล/)
-  const input = {signerId: `governor.${governor.accountId}`, to: 'นายอำเภอเมือง', version: '0'}
+  const input = {signer: `governor.${governor.accountId}`, to: 'นายอำเภอเมือง', version: '0'}
   t.is((await client.post(editor, input)).status, 303)
   t.is((await client.post(editor, input)).status, 409)
   await archive(template)
@@ -176,7 +177,7 @@ test('the preview shows the changed head and signer', async (t) => {
   const {deps, client, subjectId, print} = await draftNotice(t)
   const signerId = await insertDeputyWithMandates(deps, {kind: 'delegated'})
   t.regex((await client.get(print)).text, /แก้ไขถ้อยคำ ผู้ลงนาม หรือผู้รับ/)
-  const input = {signerId, to: 'นายอำเภอเมือง', copies: 'คลังจังหวัด', preview: 'on'}
+  const input = {signer: signerId, to: 'นายอำเภอเมือง', copies: 'คลังจังหวัด', preview: 'on'}
   const {text} = await submitEditedWording(client, editDocumentWordingPath('audit-notice', subjectId), String, input)
   t.regex(text, new RegExp(`id="preview".*นายอำเภอเมือง.*${deputyName}.*คลังจังหวัด`, 's'))
 })

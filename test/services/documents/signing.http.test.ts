@@ -1,11 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
-import {buildDraftLinksNotice, editDocumentWordingPath} from '#services/documents'
+import {buildDraftLinksNotice, editDocumentWordingPath, loadDocumentEdition} from '#services/documents'
 import {downloadBytes} from '../../support/formats/pdf.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
 import {planEngagement, setUpEngagementWithUsers, today} from '../../support/modules/audit/engagement-walk.ts'
 import {deputyName, deputySignature, insertDeputyWithMandates} from '../../support/services/deputy.ts'
+import {signatureScan} from '../../support/services/signatures.ts'
 import {fetchPrintedDocumentText, readEditorWording, submitEditedWording} from '../../support/services/wording.ts'
 
 async function draftNotices(t: ExecutionContext) {
@@ -60,10 +61,10 @@ test('a delegation that is limited covers only its documents and its agencies', 
 test('the last chosen signer is offered first, but a printed draft is archived with the signer that it named', async (t) => {
   const {deps, print, edit, issue, other, governorId} = await draftNotices(t)
   const deputyId = await insertDeputyWithMandates(deps, {kind: 'delegated'})
-  t.is((await edit({signerId: 'governor.nobody'}, other)).status, 422)
-  t.is((await edit({signerId: governorId}, other)).status, 303)
+  t.is((await edit({signer: 'governor.nobody'}, other)).status, 422)
+  t.is((await edit({signer: governorId}, other)).status, 303)
   t.false((await print()).includes(deputyName))
-  t.is((await edit({signerId: deputyId}, other)).status, 303)
+  t.is((await edit({signer: deputyId}, other)).status, 303)
   t.is((await issue()).status, 303)
   t.false((await print()).includes(deputyName))
 })
@@ -75,14 +76,37 @@ test('a letter that is recorded late may name whoever acted on its date, and nob
     fromDay: '2027-01-11',
     toDay: '2027-01-14',
   })
-  const {options} = (await readPageJson(chief, `${engagement}/notice`)).form.fields.signerId
+  const {options} = (await readPageJson(chief, `${engagement}/notice`)).form.fields.signer
   t.true(options.some(({value}: {value: string}) => value === signerId))
-  const refused = await issue({signerId})
+  const refused = await issue({signer: signerId})
   t.is(refused.status, 422)
   t.regex(refused.text, /ไม่มีคำสั่งในระบบ/)
   await deps.db.updateTable('engagementMember').set({fromDay: '2027-01-04'}).execute()
-  t.is((await issue({signerId, onDay: '14/1/2570'})).status, 303)
+  t.is((await issue({signer: signerId, onDay: '14/1/2570'})).status, 303)
   t.true((await print()).includes(acting))
+})
+
+test('an issued letter has one signature record with its signer, capacity, date, number and scan', async (t) => {
+  const {deps, chief, engagement} = await draftNotices(t)
+  const signer = await insertDeputyWithMandates(deps, {kind: 'acting-for', fromDay: '2027-01-11'})
+  await deps.db.updateTable('engagementMember').set({fromDay: '2027-01-04'}).execute()
+  const {action, form} = await readPageJson(chief, `${engagement}/notice`)
+  const fields = {signer, onDay: '14/1/2570', letter: 'มห 0017.6/1', version: String(form.version)}
+  t.is((await chief.client.upload(action, fields, {...signatureScan, field: 'scan'})).status, 303)
+  const {id} = await loadDocumentEdition(deps.db, 'audit-notice', idFromPath(engagement), 1)
+  const file = await deps.db.selectFrom('file').select('id').where('subjectId', '=', id).executeTakeFirstOrThrow()
+  const mandate = await deps.db.selectFrom('mandate').select(['id', 'accountId']).executeTakeFirstOrThrow()
+  const rows = await deps.db.selectFrom('signature').selectAll().where('subjectId', '=', id).execute()
+  t.is(rows.length, 1)
+  t.like(rows[0], {
+    signer: deputyName,
+    signerId: mandate.accountId,
+    capacity: 'acting-for',
+    mandateId: mandate.id,
+    doneOn: '2027-01-14',
+    paperNumber: 'มห 0017.6/1',
+    scans: JSON.stringify([file.id]),
+  })
 })
 
 test('a printed draft keeps its wording when the office’s default changes, and a draft that was not printed follows', async (t) => {

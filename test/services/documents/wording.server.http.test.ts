@@ -4,6 +4,7 @@ import {wipeDataAttachedToRecords} from '#services/disposal'
 import {editDocumentWordingPath, listDuplicateRegistryNumberQuestions, signedOriginalPath} from '#services/documents'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
 import {planEngagement, setUpEngagementWithUsers, today} from '../../support/modules/audit/engagement-walk.ts'
+import {listRemovableScans, submitSignatureForm} from '../../support/services/signatures.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
 import {fetchPrintedDocumentText, readEditorWording, submitEditedWording} from '../../support/services/wording.ts'
 
@@ -83,9 +84,9 @@ test('an uploaded scan is shown as the signed original with the signer’s chang
   t.is(await questions('มห 0017.6/1', '2028-02-01'), 0)
 
   const form = signedOriginalPath('audit-notice', id, 1)
-  t.is((await client.get(form)).status, 200)
-  t.is((await client.post(form, {removeScan: 'on', version: '1'})).status, 422)
-  t.is((await client.post(form, {removeScan: 'on', reason: 'แนบผิดฉบับ', version: '1'})).status, 303)
+  const wrong = {wrongScans: await listRemovableScans(client, form), signerChanges: ''}
+  t.is((await submitSignatureForm(client, form, wrong)).status, 422)
+  t.is((await submitSignatureForm(client, form, {...wrong, reason: 'แนบผิดฉบับ'})).status, 303)
   t.is((await client.get(`${print}?as=scan`)).status, 404)
   t.notRegex(await fetchPrintedDocumentText(client, print), /ให้ถือตามต้นฉบับ/)
 })
@@ -96,7 +97,7 @@ test('destroying a record deletes its wording and its scan, and keeps the office
   await issue()
   const stored = async () => [
     (await deps.db.selectFrom('documentWording').select('id').execute()).length,
-    (await deps.db.selectFrom('signedOriginal').select('id').execute()).length,
+    (await deps.db.selectFrom('signature').select('id').where('subject', '=', 'IssuedPaper').execute()).length,
     (await deps.db.selectFrom('file').select('id').where('subject', '=', 'IssuedPaper').execute()).length,
   ]
   t.deepEqual(await stored(), [2, 1, 1])

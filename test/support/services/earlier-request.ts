@@ -1,5 +1,6 @@
 import type {Deps} from '#core'
-import {type DocumentBody, hashRequestContent, parseDecisionContent} from '#services/approvals'
+import {hashRequestContent, parseDecisionContent} from '#services/approvals'
+import type {DocumentBody} from '#services/documents'
 
 /** Rewrites the only approval request as the first release stored it, without facts or names, optionally with another text. */
 export async function storeAsEarlierRelease({db}: Deps, text?: DocumentBody): Promise<void> {

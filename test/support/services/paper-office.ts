@@ -3,7 +3,7 @@ import {modules} from '#app/modules.ts'
 import {type Caller, type Deps, transact} from '#core'
 import {demo as nameOffice} from '#example/settings.ts'
 import {findAccountActor} from '#services/accounts'
-import {submitForApproval} from '#services/approvals'
+import {listDecisionSteps, submitForApproval} from '#services/approvals'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import type {NewMandate} from '#services/mandates/mandate.fields.ts'
 import type {TestResponse} from '../app.ts'
@@ -125,12 +125,6 @@ export async function postPaperSignature(
 
 /** The printed lines under the latest signature. */
 export async function loadLastSignatureLines({deps}: {deps: Deps}, paper: string): Promise<string[]> {
-  const row = await deps.db
-    .selectFrom('decisionStep')
-    .select('signature')
-    .where('decisionId', '=', paper.split('/').at(-1) ?? '')
-    .where('signature', 'is not', null)
-    .orderBy('recordedAt', 'desc')
-    .executeTakeFirstOrThrow()
-  return JSON.parse(row.signature ?? '[]') as string[]
+  const steps = await listDecisionSteps(deps.db, paper.split('/').at(-1) ?? '')
+  return JSON.parse(steps.findLast(({signature}) => signature)?.signature ?? '[]') as string[]
 }

@@ -23,9 +23,8 @@ export function createPaperSignatureActions(t: ExecutionContext, client: Client,
       if (second) await confirmAsSecondPerson(second, sent)
     },
     async takeBack() {
-      const stepId = (await client.getJson(paper)).json().steps.at(-1).id
-      const version = await versionAt(`${paper}/mistake`)
-      return (await client.post(`${paper}/mistake`, {stepId, reason: 'พิมพ์ผิด', version})).status
+      const form = (await client.getJson(paper)).json().steps.at(-1).withdraw
+      return (await client.post(form, {reason: 'พิมพ์ผิด', version: await versionAt(form)})).status
     },
   }
 }

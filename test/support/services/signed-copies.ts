@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../client.ts'
-import {buildNamedPdfUpload} from './stored-files.ts'
+import {signatureScan} from './signatures.ts'
 
 /**
  * Records the first signed copy of a document through the link on its print page, and asserts that only the author can
@@ -9,8 +9,7 @@ import {buildNamedPdfUpload} from './stored-files.ts'
 export async function recordSignedCopy(t: ExecutionContext, author: Client, other: Client, print: string) {
   const [form = ''] = /\/documents\/[\w/-]+\/signed-copies/.exec((await author.get(print)).text) ?? []
   t.not(form, '', print)
-  const record = (client: Client) =>
-    client.upload(form, {letter: 'มห 901', signedOn: '15/1/2570'}, buildNamedPdfUpload('signed.pdf', 'scan'))
+  const record = (client: Client) => client.upload(form, {paperNumber: 'มห 901', doneOn: '15/1/2570'}, signatureScan)
   t.true([403, 404].includes((await record(other)).status), print)
   t.is((await record(author)).status, 303, print)
   const scan = `${form}/1/scan`
@@ -18,4 +17,10 @@ export async function recordSignedCopy(t: ExecutionContext, author: Client, othe
   t.regex((await author.get(scan)).text, /^%PDF/, print)
   t.true([403, 404].includes((await other.get(scan)).status), print)
   return form
+}
+
+/** Finds the address that corrects a signed copy, in the list on the form that records another. */
+export async function findSignedCopyForm(client: Client, form: string, paperNumber: string): Promise<string> {
+  const {items} = (await client.getJson(form)).json().callout
+  return items.find(({text}: {text: string}) => text.includes(paperNumber)).href
 }

@@ -74,8 +74,31 @@ export function declareSignerTests(test: TestFn, rows: readonly SignerTestCase[]
       t.is(sent.status, 303, extractFormErrors(sent.text))
       t.is(isAwaitingVerification(sent), second !== undefined)
       if (second) await confirmAsSecondPerson(second.client, sent)
-      const listed = office.deps.db.selectFrom('paperRecord').selectAll().where('act', '=', act)
+      const listed = office.deps.db.selectFrom('signature').selectAll().where('act', '=', act)
       const standing = await listed.where('withdrawnOn', 'is', null).orderBy('id', 'desc').executeTakeFirst()
       t.like(standing, {signer: signer.name, unverified: 0, comparedByName: second?.name ?? null})
+    })
+}
+
+/** Tests how many alerts a signer raises who is not in the personnel register. `alerts` names the acts to test. */
+export function declareUnregisteredSignerTests(
+  test: TestFn,
+  rows: readonly SignerTestCase[],
+  alerts: Record<string, number>,
+): void {
+  for (const {act, via, open} of rows.filter(({act}) => act in alerts))
+    test(`${act}${via ? ` (${via})` : ''} raises ${alerts[act] ? 'an' : 'no'} alert for an unregistered signer`, async (t) => {
+      const office = await setUpFourAccountOffice(t)
+      const {db} = office.deps
+      const {typist, path, postTo = path, fields, field = 'signer', files = sampleScanUpload} = await open(t, office)
+      const countAlerts = async () => (await db.selectFrom('alert').select('id').execute()).length
+      const before = await countAlerts()
+      const signer = 'นายนอก ทะเบียน'
+      const version = /name="version" value="(\d+)"/.exec((await typist.client.get(path)).text)?.[1] ?? '0'
+      const sent = await typist.client.upload(postTo, {version, ...fields, [field]: signer}, files)
+      t.is(sent.status, 303, extractFormErrors(sent.text))
+      const stored = db.selectFrom('signature').selectAll().where('act', '=', act).orderBy('id', 'desc')
+      t.like(await stored.executeTakeFirst(), {signer, unverified: 1})
+      t.is(await countAlerts(), before + (alerts[act] ?? 0))
     })
 }

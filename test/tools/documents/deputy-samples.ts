@@ -1,11 +1,12 @@
 // Makes the samples again as a deputy governor would sign them.
 import type {Deps} from '#core'
 import {once} from '#lib'
-import {listDecisionSteps, listDocumentSigners, loadApprovalKinds} from '#services/approvals'
+import {listDecisionSteps, loadApprovalKinds} from '#services/approvals'
 import {
   applyWording,
   type DocumentViewAndModel,
   fillRestrictedPassagesInModel,
+  loadDocumentSigning,
   parseDocumentHtml,
   readSignatureLines,
   redactPassages,
@@ -51,7 +52,7 @@ async function drawSigningCopy({office: {deps}, source, address, client}: Docume
   for (const {id, matter, subjectId, unitId} of (own.length > 0 ? own : requests).toReversed()) {
     const kind = (await loadApprovalKinds(deps.modules)).get(matter)
     if (!kind?.toSign || (await listDecisionSteps(deps.db, id)).at(-1)?.office !== 'governor') continue
-    const [{lines}] = await listDocumentSigners(deps, deps.db, {unitId, matter})
+    const [{lines}] = (await loadDocumentSigning(deps, deps.db, {unitId, matter})).signers
     const copies = await kind.toSign(deps.db, subjectId, lines, await loadCallerOfClient(deps, client), deps)
     const [copy] = [copies ?? []].flat()
     if (copy) return copy
@@ -90,25 +91,34 @@ function correctSigner({html}: DocumentSample, lines: string[]): string {
     : replaceDocumentInPageHtml(html, serialiseDocumentHtml(replaceSignatureInSheet(main, from, to)))
 }
 
-const tablesWithSignature = ['decisionStep', 'docketStep', 'link', 'giftPolicy', 'controlReport', 'riskPlan'] as const
+const tablesWithSignature = ['docketStep', 'link', 'giftPolicy', 'controlReport', 'riskPlan'] as const
 
 /** Replaces every stored signature for the governor with the deputy's, and returns a function that restores them. */
 async function storeDeputySignature({db}: Deps, lines: string[]) {
   const restores: (() => Promise<unknown>)[] = []
-  for (const name of tablesWithSignature) {
-    const table = name as 'decisionStep'
-    for (const row of await db.selectFrom(table).selectAll().where('signature', 'is not', null).execute()) {
-      const position = readSignatureLines(row.signature ?? '[]').find(isGovernorPosition)
+  for (const table of tablesWithSignature)
+    for (const {id, signature} of await db
+      .selectFrom(table)
+      .select(['id', 'signature'])
+      .where('signature', 'is not', null)
+      .execute()) {
+      const position = readSignatureLines(signature ?? '[]').find(isGovernorPosition)
       if (!position) continue
-      const store = (signature: string | null, signedByName: string | null) =>
-        db
-          .updateTable(table)
-          .set({signature, ...(name === 'decisionStep' && {signedByName})})
-          .where('id', '=', row.id)
-          .execute()
-      await store(JSON.stringify([...lines, position]), deputyName)
-      restores.push(() => store(row.signature, row.signedByName))
+      const store = (signature: string | null) => db.updateTable(table).set({signature}).where('id', '=', id).execute()
+      await store(JSON.stringify([...lines, position]))
+      restores.push(() => store(signature))
     }
+  for (const row of await db
+    .selectFrom('signature')
+    .select(['id', 'lines', 'signer'])
+    .where('source', '<>', 'original')
+    .execute()) {
+    const position = readSignatureLines(row.lines ?? '[]').find(isGovernorPosition)
+    if (!position) continue
+    const store = (columns: Omit<typeof row, 'id'>) =>
+      db.updateTable('signature').set(columns).where('id', '=', row.id).execute()
+    await store({lines: JSON.stringify([...lines, position]), signer: deputyName})
+    restores.push(() => store(row))
   }
   return () => Array.fromAsync(restores, (restore) => restore())
 }

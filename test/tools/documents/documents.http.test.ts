@@ -4,7 +4,7 @@ import test from 'ava'
 import {demoPeople} from '#example/people.ts'
 import {listDocumentEditions, parseDocumentHtml, wordMediaType} from '#services/documents'
 import {readLetterFields} from '#services/documents/layout/letter-fields.ts'
-import {loadPaperSigning, loadSignedPaper} from '#services/documents/original/signed-paper.ts'
+import {loadSignedPaper} from '#services/documents/original/signed-paper.ts'
 import {nullIfRefused} from '#services/documents/template.ts'
 import {onceOf} from '../../support/database.ts'
 import {readWordXml} from '../../support/formats/word.ts'
@@ -245,11 +245,9 @@ once(
       const requests = await deps.db.selectFrom('decision').select('id').where('subjectId', '=', subjectId).execute()
       const edition = (await listDocumentEditions(deps.db, template.name, subjectId)).length
       const address = {kind: template.name, subjectId, edition, isCopy: false}
-      const paper = await loadSignedPaper(deps, deps.db, await loadCallerOfClient(deps, client), address).catch(
-        nullIfRefused,
-      )
+      const paper = await loadSignedPaper(deps, await loadCallerOfClient(deps, client), address).catch(nullIfRefused)
       if (!paper) continue
-      if (await loadPaperSigning(deps, deps.db, paper)) count += 1
+      if (paper.signing) count += 1
       else if (requests.length === 0) fixed.push(name)
     }
     t.true(count > 10)

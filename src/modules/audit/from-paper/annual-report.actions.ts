@@ -3,7 +3,7 @@
 import {can, type Deps, type Tx} from '#core'
 import {invalidField} from '#lib'
 import {createApprovalSigningPolicyLoader} from '#services/approvals'
-import {type PaperActionHandler, recordActionDoneOnPaper, type ScannedPaper} from '#services/from-paper'
+import {recordSignature, type ScannedPaper, type SignatureHandler} from '#services/signatures'
 import {type Day, fiscalYearOf} from '#thai'
 import {createDraftAnnualReport} from '../follow-up/annual-report/annual-report.actions.ts'
 import {
@@ -34,11 +34,11 @@ export async function recordAnnualReportFromPaper(
   const row = await annualReports.lockForUpdate(tx, id, 'propose', null)
   if (!isFirstDraft(row)) throw invalidField('year', 'annualReport.problem.there', {year})
   await annualReports.change(tx, row, {state: 'noted', notedOn: paper.doneOn}, 'noted', {after: {day: paper.doneOn}})
-  await recordActionDoneOnPaper(tx, deps, 'annual-report-noted', {subjectId: id, unitId}, paper)
+  await recordSignature(tx, deps, 'annual-report-noted', {subjectId: id, unitId}, paper)
   return id
 }
 
-export const annualReportNotedOnPaperHandler: PaperActionHandler = {
+export const annualReportNotedOnPaperHandler: SignatureHandler = {
   label: 'auditPaper.act.noted',
   subject: 'AnnualAuditReport',
   power: createApprovalSigningPolicyLoader(annualReportApprovalKey),

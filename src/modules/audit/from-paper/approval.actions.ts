@@ -9,12 +9,7 @@ import {
   type TextCorrection,
   withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {
-  listPaperEntries,
-  type PaperActionHandler,
-  type PaperEntryTarget,
-  recordActionDoneOnPaper,
-} from '#services/from-paper'
+import {listPaperEntries, type PaperEntryTarget, recordSignature, type SignatureHandler} from '#services/signatures'
 import type {Day} from '#thai'
 import {publishCharter} from '../planning/charter/audit-charter.actions.ts'
 import {charterById, charters, listCharterReviews, listUnitCharters} from '../planning/charter/audit-charter.store.ts'
@@ -51,8 +46,8 @@ export async function approveFromPaper(
   on: PaperEntryTarget,
   paper: PaperApprovalInput,
 ) {
-  await recordActionDoneOnPaper(tx, deps, `${matter}-approved`, on, paper)
-  await submitForApproval(tx, deps, {matter, subjectId: on.subjectId, route: null, note: null, earlier: paper})
+  const earlier = await recordSignature(tx, deps, `${matter}-approved`, on, paper)
+  await submitForApproval(tx, deps, {matter, subjectId: on.subjectId, route: null, note: null, earlier})
 }
 
 type Edition = {id: string; approvedOn: Day | null}
@@ -99,7 +94,7 @@ export async function recordCharterApproval(
   await publishCharter(tx, id, {publishedOn, publishedLetter, version})
 }
 
-export const charterApprovedOnPaperHandler: PaperActionHandler = {
+export const charterApprovedOnPaperHandler: SignatureHandler = {
   label: 'auditPaper.act.approved',
   subject: 'AuditCharter',
   power: createApprovalSigningPolicyLoader(charterApprovalKindName),
@@ -144,7 +139,7 @@ export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, inp
   await approveFromPaper(tx, deps, longTermPlanApprovalKindName, {subjectId: id, unitId: row.unitId}, input)
 }
 
-export const longTermPlanApprovedOnPaperHandler: PaperActionHandler = {
+export const longTermPlanApprovedOnPaperHandler: SignatureHandler = {
   label: 'auditPaper.act.approved',
   subject: 'LongTermAuditPlan',
   power: createApprovalSigningPolicyLoader(longTermPlanApprovalKindName),

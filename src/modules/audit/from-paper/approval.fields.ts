@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {paperApprovalFields} from '#services/approvals'
-import {commonPaperRecordFields, requiredScansField} from '#services/from-paper'
+import {commonPaperRecordFields, requiredScansField} from '#services/signatures'
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 

@@ -2,12 +2,8 @@
 // compliance rules check its actual dates and team.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
-import {
-  logBackdatedActionForAuditors,
-  type PaperActionHandler,
-  recordActionDoneOnPaper,
-  requiredScansField,
-} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/late-entries'
+import {recordSignature, requiredScansField, type SignatureHandler} from '#services/signatures'
 import {field, type VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 import {lockOpenEngagement, recordEngagementStep} from '../fieldwork/engagement/engagement.actions.ts'
@@ -31,7 +27,7 @@ export const fieldworkFromPaperFields = {
   notifiedOn: day,
   noticeLetter: field.text(120, {width: 'medium'}),
   programmeApprovedOn: day,
-  signer: field.text(200),
+  signer: field.choiceOrText(200),
   procedures: field.textarea(8000, {help: true, optional: true, rows: 5}),
   startedOn: day,
   scans: requiredScansField,
@@ -96,12 +92,12 @@ export async function recordFieldworkFromPaper(
   const changes = {scope, notifiedOn, noticeLetter, programmeApprovedOn, startedOn, state: 'fieldwork'} as const
   await engagements.change(tx, row, changes, 'fieldwork')
   const paper = {doneOn: startedOn, paperNumber: null, signer: null, scans: input.scans}
-  await recordActionDoneOnPaper(tx, deps, 'fieldwork-begun', {subjectId: id, unitId}, paper)
+  await recordSignature(tx, deps, 'fieldwork-begun', {subjectId: id, unitId}, paper)
   await logBackdatedActionForAuditors(tx, deps, 'engagement-notified', {subjectId: id, unitId}, notifiedOn)
   await recordProgrammeSigner(tx, deps, row, signer, programmeApprovedOn)
 }
 
-export const fieldworkStartOnPaperHandler: PaperActionHandler = {
+export const fieldworkStartOnPaperHandler: SignatureHandler = {
   label: 'auditPaper.act.fieldwork',
   subject: 'Engagement',
   mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),

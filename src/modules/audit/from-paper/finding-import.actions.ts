@@ -2,7 +2,6 @@
 // Mukda.
 import type {Caller, Deps, Reader, Tx} from '#core'
 import {buildAllowedValuesMatcher, type Column, type ParsedTable} from '#lib/tables'
-import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {
   countRowNotes,
   type ImportHandler,
@@ -10,6 +9,7 @@ import {
   listExportedHeadings,
   readAllRowsOrReject,
 } from '#services/imports'
+import {logBackdatedActionForAuditors} from '#services/late-entries'
 import {addDays, buildNormalisedSearchText, type Day} from '#thai'
 import {field, rowSchema} from '#web'
 import {buildFieldError, zodErrorToFieldErrors} from '#web/fields'

@@ -2,8 +2,8 @@
 
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import {createSignerSuggestions} from '#services/from-paper'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
+import {createSignerWidgets} from '#services/signatures'
 import {fullName} from '#thai'
 import {type Ctx, createRecordByIdLoader, formGroup, type Routes, withdrawalForm} from '#web'
 import {createEngagementLoader, engagementCrumbs} from '../fieldwork/engagement/engagement.routes.ts'
@@ -80,7 +80,7 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
     async widgets(row, t, ctx) {
       const auditors = await visibleAuditors(deps.db, ctx.state.caller.ability)
       return {
-        ...(await createSignerSuggestions(deps, 'engagement-programme-approved', 'programmeApprovedOn')(row, t, ctx)),
+        ...(await createSignerWidgets(deps, 'engagement-programme-approved', 'programmeApprovedOn')(row, t, ctx)),
         leadId: {options: auditors.map((each) => ({value: each.id, label: fullName(each)}))},
       }
     },
@@ -99,7 +99,7 @@ function reportFromPaperRoutes(router: Routes, deps: Deps): void {
       if (!canRecordScannedReport(file)) throw conflict('auditPaper.problem.reported')
     },
     fields: auditReportFromPaperFields,
-    widgets: createSignerSuggestions(deps, 'audit-report-noted'),
+    widgets: createSignerWidgets(deps, 'audit-report-noted'),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => recordAuditReportFromPaper(tx, deps, id, {...input, version}),
   })
@@ -133,7 +133,7 @@ function agencyLetterRoutes(router: Routes, deps: Deps): void {
     ...common,
     path: `${findingPath(':id')}/answer-letter`,
     fields: responseLetterFields,
-    widgets: createSignerSuggestions(deps, 'agency-answered'),
+    widgets: createSignerWidgets(deps, 'agency-answered'),
     check: validateLetterResponse,
     run: (tx, finding, input, {version}) => recordResponseLetter(tx, deps, finding.id, {...input, version}),
   })
@@ -141,7 +141,7 @@ function agencyLetterRoutes(router: Routes, deps: Deps): void {
     ...common,
     path: `${findingPath(':id')}/progress-letter`,
     fields: progressLetterFields,
-    widgets: createSignerSuggestions(deps, 'agency-progressed'),
+    widgets: createSignerWidgets(deps, 'agency-progressed'),
     run: (tx, {id}, input, {version}) => recordProgressLetter(tx, deps, id, {...input, version}),
   })
   form('mistake', {

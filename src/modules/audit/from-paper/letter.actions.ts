@@ -2,14 +2,14 @@
 
 import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
-import {loadUnitHeadSigningPolicy} from '#services/approvals'
 import {filesOfRecord, removeFile} from '#services/files'
 import {
   commonPaperRecordFields,
-  type PaperActionHandler,
-  recordActionDoneOnPaper,
+  loadUnitHeadSigningPolicy,
+  recordSignature,
   requiredScansField,
-} from '#services/from-paper'
+  type SignatureHandler,
+} from '#services/signatures'
 import {bangkokDay, type Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {letterRemedyFields, responseFields} from '../follow-up/auditee/response.fields.ts'
@@ -93,7 +93,7 @@ export async function recordResponseLetter(
   const {id: partId, payload} = await findingResponses.insert(tx, {...answer, ...signed, findingId: id, edition})
   const changes = {state: 'responded', respondedOn: finding.respondedOn ?? doneOn} as const
   await findings.change(tx, finding, changes, 'response-confirmed', payload)
-  await recordActionDoneOnPaper(tx, deps, 'agency-answered', {subjectId: id, unitId, partId}, input)
+  await recordSignature(tx, deps, 'agency-answered', {subjectId: id, unitId, partId}, input)
 }
 
 /**
@@ -132,7 +132,7 @@ export async function recordProgressLetter(
   const event = finding.verifiedOn !== null && wouldMakeCompletionOnTime(finding, onDay, tx.today) ? {alert} : {}
   const step = {onDay, words, percent}
   const partId = await saveFollowUp(tx, finding, 'progress', step, {state: 'in-progress', ...done}, event)
-  await recordActionDoneOnPaper(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
+  await recordSignature(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
 }
 
 async function lockOpenFinding(tx: Tx, id: string): Promise<FindingTable> {
@@ -145,15 +145,18 @@ const agencyLetterActBase = {
   subject: 'Finding',
   async power(typing, {subjectId}) {
     const finding = await findingById(typing.db, subjectId)
-    return loadUnitHeadSigningPolicy(typing, finding?.agencyId ?? '', 'agency-answered')
+    return {
+      ...(await loadUnitHeadSigningPolicy(typing, finding?.agencyId ?? '', 'agency-answered')),
+      isFromAgency: true,
+    }
   },
   mayKeep: async (_, ability, entry) => can(ability, 'follow-up', 'Finding', entry),
   async correct(_tx, entry, facts) {
     if (facts.doneOn !== entry.doneOn || facts.signer !== entry.signer) throw conflict('auditPaper.problem.recordAgain')
   },
-} satisfies Partial<PaperActionHandler>
+} satisfies Partial<SignatureHandler>
 
-export const agencyResponseOnPaperHandler: PaperActionHandler = {
+export const agencyResponseOnPaperHandler: SignatureHandler = {
   ...agencyLetterActBase,
   label: 'auditee.response.one',
   async withdraw(tx, {subjectId, partId, doneOn}, reason) {
@@ -167,7 +170,7 @@ export const agencyResponseOnPaperHandler: PaperActionHandler = {
   },
 }
 
-export const agencyProgressOnPaperHandler: PaperActionHandler = {
+export const agencyProgressOnPaperHandler: SignatureHandler = {
   ...agencyLetterActBase,
   label: 'followUp.kind.progress',
   async withdraw(tx, {subjectId, partId}, reason) {

@@ -1,7 +1,7 @@
 // An audit plan that was approved on paper is typed in afterwards, and may contain typing errors. This file lists the
 // parts of such a plan that can be corrected, each with a link to its correction form.
 import type {Translate} from '#core'
-import type {PaperActionHandler} from '#services/from-paper'
+import type {SignatureHandler} from '#services/signatures'
 import {listLongTermEditions, longTermPlanById} from '../planning/long-term-plan/long-term-audit-plan.store.ts'
 import {longTermPlanPath} from '../planning/long-term-plan/long-term-audit-plan.ts'
 import {listLongTermItems} from '../planning/long-term-plan/long-term-item.store.ts'
@@ -23,11 +23,7 @@ function itemParts(path: string, items: {id: string; what: string; agencyName: s
   ]
 }
 
-export const listCorrectablePlanParts: NonNullable<PaperActionHandler['parts']> = async (
-  db,
-  {subjectId, partId},
-  t,
-) => {
+export const listCorrectablePlanParts: NonNullable<SignatureHandler['parts']> = async (db, {subjectId, partId}, t) => {
   const plan = await planById(db, subjectId)
   const [edition] = await listAnnualPlanEditions(db, [subjectId])
   if (!plan || edition?.id !== partId) return []
@@ -42,7 +38,7 @@ export const listCorrectablePlanParts: NonNullable<PaperActionHandler['parts']> 
   ]
 }
 
-export const listLongTermPlanCorrectionLinks: NonNullable<PaperActionHandler['parts']> = async (db, {subjectId}, t) => {
+export const listLongTermPlanCorrectionLinks: NonNullable<SignatureHandler['parts']> = async (db, {subjectId}, t) => {
   const plan = await longTermPlanById(db, subjectId)
   if (!plan || (await listLongTermEditions(db, plan))[0]?.id !== subjectId) return []
   const path = `${longTermPlanPath(subjectId)}/correction`

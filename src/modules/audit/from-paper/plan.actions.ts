@@ -10,12 +10,12 @@ import {
   withdrawPriorPaperApproval,
 } from '#services/approvals'
 import {
+  type DatedSignature,
   listPaperEntries,
-  type PaperActionHandler,
-  type PaperRecordTable,
-  recordActionDoneOnPaper,
+  recordSignature,
+  type SignatureHandler,
   withdrawPaperEntries,
-} from '#services/from-paper'
+} from '#services/signatures'
 import type {Day} from '#thai'
 import {recountYearAuditableAreas} from '../audit-year.store.ts'
 import {listPlanEngagements} from '../fieldwork/engagement/engagement.store.ts'
@@ -82,13 +82,7 @@ async function recordPaperRiskAssessment(
   if (doneOn !== null && doneOn > tx.today) throw invalidField('riskAssessedOn', 'audit.problem.notYet')
   if (doneOn !== null && doneOn !== completedOn) {
     const paper = {doneOn, paperNumber: null, signer: null, scans: []}
-    await recordActionDoneOnPaper(
-      tx,
-      deps,
-      riskAssessmentOnPaperKey,
-      {subjectId: plan.id, unitId: plan.unitId, partId},
-      paper,
-    )
+    await recordSignature(tx, deps, riskAssessmentOnPaperKey, {subjectId: plan.id, unitId: plan.unitId, partId}, paper)
     await setAssessedOn(tx, plan, doneOn)
   }
   if ((doneOn ?? completedOn) !== null && things > 0 && assessed === things) await freezeRiskAssessment(tx, plan)
@@ -146,17 +140,17 @@ export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: 
  * Locks the annual plan whose approval on paper is recorded in this entry, and loads the plan's editions.
  * @throws Refusal conflict: the approval is not that of the latest edition
  */
-async function lockLatestEdition(tx: Tx, {subjectId, partId}: PaperRecordTable) {
+async function lockLatestEdition(tx: Tx, {subjectId, partId}: DatedSignature) {
   const plan = await annualAuditPlans.locked(tx, subjectId, null)
   const [edition, ...earlier] = await listAnnualPlanEditions(tx.db, [subjectId])
   if (edition?.id !== partId) throw conflict('auditPaper.problem.laterEdition')
   return {plan, edition, earlier}
 }
 
-const mayKeep: NonNullable<PaperActionHandler['mayKeep']> = async (_, ability, entry) =>
+const mayKeep: NonNullable<SignatureHandler['mayKeep']> = async (_, ability, entry) =>
   can(ability, 'propose', 'AnnualAuditPlan', entry)
 
-async function listApprovalEffects(db: Reader, {subjectId, recordedOn}: PaperRecordTable, t: Translate) {
+async function listApprovalEffects(db: Reader, {subjectId, recordedOn}: DatedSignature, t: Translate) {
   const plan = await planById(db, subjectId)
   const [edition] = await listAnnualPlanEditions(db, [subjectId])
   const ids = (await listPlanEngagements(db, subjectId)).map(({id}) => id)
@@ -170,7 +164,7 @@ async function listApprovalEffects(db: Reader, {subjectId, recordedOn}: PaperRec
   ]
 }
 
-export const annualPlanApprovalOnPaperHandler: PaperActionHandler = {
+export const annualPlanApprovalOnPaperHandler: SignatureHandler = {
   label: 'auditPaper.act.approved',
   subject: 'AnnualAuditPlan',
   power: createApprovalSigningPolicyLoader(annualPlanApprovalKindName),
@@ -220,7 +214,7 @@ export const annualPlanTextCorrection: TextCorrection = {
   alert: {key: 'auditPaper.alert.textCorrected', values: {what: {key: 'audit.plan.one'}}},
 }
 
-export const riskAssessmentOnPaperHandler: PaperActionHandler = {
+export const riskAssessmentOnPaperHandler: SignatureHandler = {
   label: 'auditPaper.act.risksAssessed',
   subject: 'AnnualAuditPlan',
   mayKeep,

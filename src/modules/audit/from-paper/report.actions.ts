@@ -3,7 +3,8 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {createApprovalSigningPolicyLoader} from '#services/approvals'
-import {logBackdatedActionForAuditors, type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/late-entries'
+import {recordSignature, type SignatureHandler} from '#services/signatures'
 import type {VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 import {buildOnPaperReportSnapshot} from '../fieldwork/engagement/at-report.ts'
@@ -47,14 +48,14 @@ export async function recordAuditReportFromPaper(
   const changes = {...days, reportDecidedOn: doneOn, atReport, state: 'follow-up'} as const
   await engagements.change(tx, row, changes, 'report-noted', {after: {...days, day: doneOn}})
   const on = {subjectId: id, unitId: row.unitId}
-  await recordActionDoneOnPaper(tx, deps, 'audit-report-noted', on, input)
+  await recordSignature(tx, deps, 'audit-report-noted', on, input)
   for (const [state, name] of steps.slice(0, 2))
     await logBackdatedActionForAuditors(tx, deps, `engagement-${state}`, on, input[name])
 }
 
 const unreported = {fieldworkEndedOn: null, reportSubmittedOn: null, reportDecidedOn: null, atReport: null}
 
-export const auditReportOnPaperHandler: PaperActionHandler = {
+export const auditReportOnPaperHandler: SignatureHandler = {
   label: 'auditPaper.act.noted',
   subject: 'Engagement',
   power: createApprovalSigningPolicyLoader(engagementReportApprovalKey),

@@ -1,8 +1,12 @@
 // Validates and records two kinds of signer whose names users type into audit records: the person who approved a work
 // programme on paper, and the person who ordered an audit in the annual plan.
 import {type Deps, hasRole, type Tx} from '#core'
-import {buildSigningPolicyForOffices} from '#services/approvals'
-import {type PaperActionHandler, recordSignatureWithoutPageNotice, withdrawSignatures} from '#services/from-paper'
+import {
+  buildSigningPolicyForOffices,
+  recordSignature,
+  type SignatureHandler,
+  withdrawSignatures,
+} from '#services/signatures'
 import {type Day, fullName} from '#thai'
 import {loadAuditorBatchAsOf} from '../planning/auditor/auditor.store.ts'
 import {annualPlanApprovalKindName} from '../planning/plan/annual-audit-plan.ts'
@@ -14,7 +18,7 @@ type Owner = {id: string; unitId: string}
  * The approval of a work programme on paper, by one of the unit's auditors or by the governor. The chief audit
  * executive may record their own approval.
  */
-export const programmeApprovalOnPaperHandler: PaperActionHandler = {
+export const programmeApprovalOnPaperHandler: SignatureHandler = {
   label: 'engagement.state.programme-approved',
   subject: 'Engagement',
   async power(typing, {unitId}) {
@@ -44,14 +48,14 @@ export const programmeApprovalOnPaperHandler: PaperActionHandler = {
 export async function recordProgrammeSigner(tx: Tx, deps: Deps, {id, unitId}: Owner, signer: string, doneOn: Day) {
   const on = {subjectId: id, unitId}
   await withdrawSignatures(tx, on)
-  await recordSignatureWithoutPageNotice(tx, deps, 'engagement-programme-approved', on, {
+  await recordSignature(tx, deps, 'engagement-programme-approved', on, {
     signer,
     doneOn,
     paperNumber: null,
   })
 }
 
-export const auditOrderOnPaperHandler: PaperActionHandler = {
+export const auditOrderOnPaperHandler: SignatureHandler = {
   label: 'auditPaper.act.ordered',
   subject: 'AnnualAuditPlan',
   power: async (typing, {unitId}) =>
@@ -73,7 +77,7 @@ export async function recordAuditOrderSigner(tx: Tx, deps: Deps, {id, unitId}: O
   const {orderedBy: signer, orderedOn, orderLetter} = order
   if (signer === null || (signer === before?.orderedBy && orderedOn === before.orderedOn)) return
   const paper = {signer, doneOn: orderedOn ?? tx.today, paperNumber: orderLetter ?? null}
-  await recordSignatureWithoutPageNotice(tx, deps, 'audit-ordered', {subjectId: id, unitId}, paper, {
+  await recordSignature(tx, deps, 'audit-ordered', {subjectId: id, unitId}, paper, {
     field: 'orderedBy',
   })
 }

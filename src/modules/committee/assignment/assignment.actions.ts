@@ -1,7 +1,7 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {attachUploads, filesOfRecord, removeFile} from '#services/files'
-import {removeScans} from '#services/from-paper'
+import {removeScans} from '#services/signatures'
 import {oversightLetters} from '../oversight/letter.store.ts'
 import {listResolutionTasks, resolutionTasks} from '../resolution/resolution.store.ts'
 import type {ResolutionTaskTable} from '../tables.ts'

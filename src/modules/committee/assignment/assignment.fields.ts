@@ -1,6 +1,6 @@
 import type {Problem} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {mistakenlyAttachedScansField} from '#services/from-paper'
+import {mistakenlyAttachedScansField} from '#services/signatures'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'

@@ -1,6 +1,5 @@
 import type {Reader} from '#core'
-import {buildSigningPolicyForOffices} from '#services/approvals'
-import type {SignerCheckContext, SigningPolicy} from '#services/from-paper'
+import {buildSigningPolicyForOffices, type SignerCheckContext, type SigningPolicy} from '#services/signatures'
 import type {Day} from '#thai'
 import {listCommitteeMembersOn} from './member.store.ts'
 

@@ -3,7 +3,7 @@
 import type {Tx} from '#core'
 import {type Keys, pluckIds} from '#lib'
 import {copyFiles, type FileTable, filesOfRecord, filesOfRecords, readFileName, removeFile} from '#services/files'
-import {listPaperEntries, parseScanIds} from '#services/from-paper'
+import {listPaperEntries, parseScanIds} from '#services/signatures'
 import {recordAgendaChange} from '../agenda/agenda-item.actions.ts'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {retireEnclosureNumber} from '../agenda/papers.store.ts'

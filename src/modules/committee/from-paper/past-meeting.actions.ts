@@ -3,12 +3,7 @@
 import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
-import {
-  type PaperActionHandler,
-  recordActionDoneOnPaper,
-  type ScannedPaper,
-  withdrawPaperEntries,
-} from '#services/from-paper'
+import {recordSignature, type ScannedPaper, type SignatureHandler, withdrawPaperEntries} from '#services/signatures'
 import {arabicDigits, type Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
@@ -65,13 +60,7 @@ export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTab
     {...ended, secret: input.secret ? 1 : null, electronic: 0, announcedBefore: 0, recallStated: 0},
     'copied',
   )
-  await recordActionDoneOnPaper(
-    tx,
-    deps,
-    'meeting-held',
-    {subjectId: id, unitId},
-    {...input, paperNumber: `${number}/${year}`},
-  )
+  await recordSignature(tx, deps, 'meeting-held', {subjectId: id, unitId}, {...input, paperNumber: `${number}/${year}`})
   const row = await meetings.locked(tx, id, null)
   await syncPaperMinutesConfirmations(tx, row)
   return row
@@ -143,7 +132,7 @@ function parseMeetingNumber(paperNumber: string | null, year: number): number {
   return Number(number)
 }
 
-export const meetingOnPaperHandler: PaperActionHandler = {
+export const meetingOnPaperHandler: SignatureHandler = {
   label: 'pastMeeting.act',
   subject: meetingSubject,
   titleOf: async ({db}, {subjectId}) => (await meetingById(db, subjectId))?.committeeName,

@@ -1,6 +1,6 @@
 // The fields with which a past meeting and its resolutions are copied from the minutes.
 import {z} from 'zod'
-import {commonPaperRecordFields} from '#services/from-paper'
+import {commonPaperRecordFields} from '#services/signatures'
 import {type Day, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
@@ -39,7 +39,7 @@ export const pastMeetingFields = {
     commonPaperRecordFields.doneOn.schema,
   ),
   ...pastTimeAndPlaceFields,
-  signer: field.text(200),
+  signer: field.choiceOrText(200),
   scans: field.custom(
     {...commonPaperRecordFields.scans.widget, label: 'pastMeeting.field.scans', help: true},
     commonPaperRecordFields.scans.schema,

@@ -1,8 +1,8 @@
 // The forms that record a past meeting from its minutes, correct it, and import past resolutions.
 import {canSome, type Deps} from '#core'
 import {forbidden, pluckIds} from '#lib'
-import {signerWidget} from '#services/from-paper'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
+import {signerWidget} from '#services/signatures'
 import {
   type Ctx,
   correctionForm,
@@ -66,10 +66,10 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
       const meant = chosen ? [chosen] : committees
       const typing = {...deps, actor: state.caller.actor}
       const power = buildChairSigningPolicy(typing, pluckIds(meant), meant[0]?.unitId ?? null)
-      const {suggestions = [], initial} = await signerWidget(typing, power, state.body.doneOn)
+      const {initial, ...signer} = await signerWidget(typing, power, state.body.doneOn)
       return {
         committeeId: {options: committees.map(({id, name}) => ({value: id, label: name}))},
-        signer: {suggestions, help: 'pastMeeting.help.signer', ...(meant.length === 1 && {initial})},
+        signer: {...signer, help: 'pastMeeting.help.signer', ...(meant.length === 1 && {initial})},
       }
     },
     values: (committees, {query}) => ({

@@ -3,7 +3,7 @@
 import type {Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
-import {withdrawPaperEntries} from '#services/from-paper'
+import {withdrawPaperEntries} from '#services/signatures'
 import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {assignTaskToOwners, removeAnswerFiles} from '../assignment/assignment.actions.ts'

@@ -3,7 +3,6 @@
 
 import type {Deps, Reader, Tx} from '#core'
 import {invalidField, orNotFound} from '#lib'
-import {loadOfficeNames} from '#services/approvals'
 import {
   applyWording,
   archiveIssuedDocument,
@@ -13,6 +12,7 @@ import {
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {findSeatHolderName, secretaryRolesByPreference} from '../committee/chair.ts'

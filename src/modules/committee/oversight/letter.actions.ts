@@ -54,7 +54,7 @@ export async function recordOversightLetter(
   deps: Deps,
   projectId: string,
   visitId: string | null,
-  {signerId: _, scan, signerChanges, ...input}: OversightLetterInput & SignedOriginalScanInput,
+  {signer: _, scan, signerChanges, ...input}: OversightLetterInput & SignedOriginalScanInput,
 ): Promise<string> {
   const {unitId} = await lockEditableProject(tx, projectId)
   if (visitId !== null) {
@@ -97,7 +97,7 @@ export async function changeOversightLetter(
   which: LetterRef,
   {
     version,
-    signerId: _,
+    signer: _,
     scan,
     signerChanges,
     ...input

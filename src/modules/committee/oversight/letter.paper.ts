@@ -2,13 +2,13 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
-import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentTemplate,
   loadLetterFieldChanges,
   toDocumentView,
 } from '#services/documents'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay, parseTextIntoBlocks} from '#thai'
 import {findSeatHolderName} from '../committee/chair.ts'
 import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'

@@ -9,7 +9,7 @@ import {
   signedOriginalFields,
 } from '#services/documents'
 import {listFileViews} from '#services/files'
-import {buildScanOptions} from '#services/from-paper'
+import {buildScanOptions} from '#services/signatures'
 import type {Day} from '#thai'
 import {type Ctx, createChildEntryLoader, idParam, type Routes, withdrawalForm} from '#web'
 import {buildFieldError} from '#web/fields'

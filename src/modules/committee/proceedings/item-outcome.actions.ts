@@ -3,7 +3,7 @@
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {pluckIds} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
-import {logBackdatedActionForAuditors} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/late-entries'
 import {markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {carryOverAgendaItems} from '../agenda/carry-over.ts'

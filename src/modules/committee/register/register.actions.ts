@@ -1,14 +1,14 @@
 import {assertVersionUnchanged, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {findAccountActor} from '#services/accounts'
+import type {ResponsibilityHolder} from '#services/handover'
 import {
   commonPaperRecordFields,
-  type PaperActionHandler,
-  recordActionDoneOnPaper,
+  recordSignature,
   removeScans,
+  type SignatureHandler,
   withdrawPaperEntries,
-} from '#services/from-paper'
-import type {ResponsibilityHolder} from '#services/handover'
+} from '#services/signatures'
 import {field, type Input, type VersionedInput} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {assignTaskToOwners, listTaskRowsPerOwner, removeAnswerFiles} from '../assignment/assignment.actions.ts'
@@ -74,14 +74,14 @@ export async function completeResolutionTask(
   await resolutionTasks.change(tx, row, {doneOn, outcome, ...noOwnerAnswer}, 'carried-out')
   if (paperNumber === null && scans.length === 0) return
   const on = {subjectId: row.resolutionId, partId: id, unitId: row.unitId}
-  await recordActionDoneOnPaper(tx, deps, 'resolution-answered', on, {doneOn, paperNumber, signer: null, scans})
+  await recordSignature(tx, deps, 'resolution-answered', on, {doneOn, paperNumber, signer: null, scans})
 }
 
 /**
  * Handles a paper letter that reports on a task assigned by a committee resolution. The handler has no withdrawal
  * function, because the user removes such a report by correcting the task.
  */
-export const resolutionAnswerOnPaperHandler: PaperActionHandler = {
+export const resolutionAnswerOnPaperHandler: SignatureHandler = {
   label: 'resolutions.answer',
   subject: resolutionSubject,
 }

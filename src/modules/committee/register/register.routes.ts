@@ -2,8 +2,8 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {findDepartedOfficialIds} from '#modules/personnel'
 import {listFileViews} from '#services/files'
-import {buildScanOptions} from '#services/from-paper'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
+import {buildScanOptions} from '#services/signatures'
 import {
   buildPager,
   type Ctx,

@@ -1,6 +1,7 @@
 // Decides who signs a notice of a resolution, from the position that the secretary typed.
 import type {Deps, Reader} from '#core'
-import {formatOfficePosition, loadDocumentSigning, loadOfficeNames} from '#services/approvals'
+import {loadDocumentSigning} from '#services/documents'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {type Day, isSameName} from '#thai'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'

@@ -24,7 +24,7 @@ export const resolutionLetterFields = {
   addressee: field.text(255, {help: 'resolutionLetter.field.addresseeHelp'}),
   text: field.textarea(20_000, {help: 'resolutionLetter.field.textHelp', rows: 6}),
   enclosure: field.text(2000, {optional: true}),
-  signer: field.text(240),
+  post: field.text(240, {label: 'resolutionLetter.field.signer'}),
   letter: field.text(120, {help: 'resolutionLetter.field.letterHelp', optional: true}),
   sentOn: field.actDay({optional: true}),
   ...signedOriginalFields,
@@ -64,11 +64,11 @@ export async function addResolutionLetter(
   tx: Tx,
   deps: Deps,
   resolutionId: string,
-  {reason: _, signerId, scan, signerChanges, ...input}: LetterInput,
+  {reason: _, post, signer, scan, signerChanges, ...input}: LetterInput,
 ): Promise<void> {
   const {unitId} = await lockEditableResolution(tx, resolutionId)
-  const id = await resolutionLetters.add(tx, {...input, resolutionId}, 'letter-written', {unitId})
-  await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, signerId, scan, signerChanges})
+  const id = await resolutionLetters.add(tx, {...input, signer: post, resolutionId}, 'letter-written', {unitId})
+  await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, signer, scan, signerChanges})
 }
 
 /**
@@ -80,8 +80,9 @@ export async function changeResolutionLetter(
   deps: Deps,
   resolutionId: string,
   id: string,
-  {version, reason, signerId: statedId, scan, signerChanges, ...input}: LetterInput & {version: number},
+  {version, reason, post, signer: statedId, scan, signerChanges, ...typed}: LetterInput & {version: number},
 ): Promise<void> {
+  const input = {...typed, signer: post}
   const resolution = await lockEditableResolution(tx, resolutionId)
   const {unitId} = resolution
   const row = (await listResolutionLetters(tx.db, resolutionId)).find((each) => each.id === id)
@@ -100,7 +101,7 @@ export async function changeResolutionLetter(
     tx,
     deps,
     {id, resolutionId, unitId},
-    {...input, reason, signerId, scan, signerChanges, isSamePaper},
+    {...input, reason, signer: signerId, scan, signerChanges, isSamePaper},
   )
 }
 
@@ -138,7 +139,7 @@ export async function redraftResolutionLetters(tx: Tx, before: readonly Resoluti
   }
 }
 
-type SendingDetails = Pick<LetterInput, 'sentOn' | 'signerId' | 'scan' | 'signerChanges'> & {
+type SendingDetails = Pick<LetterInput, 'sentOn' | 'signer' | 'scan' | 'signerChanges'> & {
   reason?: string | null
   isSamePaper?: boolean
 }

@@ -2,7 +2,7 @@
 
 import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
-import {linesToBlocks, loadOfficeNames} from '#services/approvals'
+import {linesToBlocks} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentBody,
@@ -11,6 +11,7 @@ import {
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {formatDay} from '#thai'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
@@ -40,7 +41,7 @@ export const defaultResolutionLetter = (
   today: string,
 ) => ({
   text: buildTaskRequestParagraphs(tasks, concerned, today),
-  signer: thai('resolutionLetter.signer', {committee: prependSpaceIfAbbreviated(resolution.committeeName)}),
+  post: thai('resolutionLetter.signer', {committee: prependSpaceIfAbbreviated(resolution.committeeName)}),
 })
 
 export const filterTasksByOwner = (tasks: readonly ResolutionTaskTable[], concerned: string) =>

@@ -1,8 +1,8 @@
 import {can, type Deps, translator} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {findUnitByName} from '#modules/personnel'
-import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signerNote} from '#services/documents'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {
   type Ctx,
   createChildEntryLoader,
@@ -57,7 +57,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
       fields: resolutionLetterFields,
       widgets: ({entry: letter}) => (letter?.sentOn ? {scan: null, signerChanges: null} : {reason: null}),
       async values({entry: letter, ...resolution}, ctx) {
-        if (letter) return letter
+        if (letter) return {...letter, post: letter.signer, signer: null}
         const concerned = readConcernedName(ctx, null)
         const draft = defaultResolutionLetter(
           resolution,

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {conflict, orNotFound} from '#lib'
-import {logBackdatedActionForAuditors} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/late-entries'
 import {type Ctx, field, type Routes, redirectAfterChange, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {agendaItemPath} from '../agenda/agenda-item.ts'

@@ -9,8 +9,8 @@ import {
   withdrawRequest,
 } from '#services/approvals'
 import {storeFile} from '#services/files'
-import {scanFileExtensions} from '#services/from-paper'
 import {scheduleJob} from '#services/jobs'
+import {scanFileExtensions} from '#services/signatures'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {loadBuiltInRuleCatalogue, withRulesForImpactPreview} from '../catalogue.ts'

@@ -1,5 +1,5 @@
 import {type Rule, ruleAuthorities, ruleSeverities, type Subject} from '#core/rules'
-import {requiredScansField} from '#services/from-paper'
+import {requiredScansField} from '#services/signatures'
 import {arabicDigits} from '#thai'
 import {field} from '#web'
 import {optionalChoice, requiredChoice, requiredText} from '#web/fields'

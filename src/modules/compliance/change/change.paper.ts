@@ -6,12 +6,11 @@ import {
   buildLabelledDocumentBlocks,
   codedFact,
   createSubmittedNameLookup,
-  type DocumentBlock,
   documentCell,
   requestDocumentName,
   textBlock,
 } from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentBlock} from '#services/documents'
 import {formatDay, formatNumber} from '#thai'
 import {compliancePaths} from '../addresses.ts'
 import {formatResultKey} from '../follow-up/follow-up.ts'

@@ -1,6 +1,11 @@
 // Determines who may approve an exception to a compliance rule, and who has a personal interest in that exception.
-import {assessDutyWaiverConflictOfInterest, buildSigningPolicyForOffices} from '#services/approvals'
-import type {DocumentInterestedParties, SignerCheckContext, SigningPolicy} from '#services/from-paper'
+import {assessDutyWaiverConflictOfInterest} from '#services/approvals'
+import {
+  buildSigningPolicyForOffices,
+  type DocumentInterestedParties,
+  type SignerCheckContext,
+  type SigningPolicy,
+} from '#services/signatures'
 import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {exceptionById, followUpById, selectFollowUpResults} from './follow-up.store.ts'

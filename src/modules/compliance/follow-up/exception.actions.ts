@@ -10,11 +10,11 @@ import {
 } from '#services/approvals'
 import {
   isSamePerson,
-  type PaperActionHandler,
   type PaperDocumentDetails,
-  recordActionDoneOnPaper,
+  recordSignature,
   type ScannedPaper,
-} from '#services/from-paper'
+  type SignatureHandler,
+} from '#services/signatures'
 import type {Upload} from '#web'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {resultRecordUnitId} from '../result.ts'
@@ -94,13 +94,7 @@ export async function recordPaperException(
 ): Promise<void> {
   const {id, unitId, followUp} = await addException(tx, deps, resultId, input)
   await approveFromPaper(tx, id, input)
-  await recordActionDoneOnPaper(
-    tx,
-    deps,
-    ruleExceptionApprovalKindName,
-    {subjectId: followUp.id, partId: id, unitId},
-    input,
-  )
+  await recordSignature(tx, deps, ruleExceptionApprovalKindName, {subjectId: followUp.id, partId: id, unitId}, input)
 }
 
 async function approveFromPaper(tx: Tx, id: string, {doneOn, signer}: PaperDocumentDetails): Promise<void> {
@@ -162,7 +156,7 @@ export async function endException(tx: Tx, deps: Deps, resultId: string, reason:
   for (const each of inForce) await resultExceptions.change(tx, each, {revokedOn: tx.today}, 'revoked', {reason})
 }
 
-export const ruleExceptionOnPaperHandler: PaperActionHandler = {
+export const ruleExceptionOnPaperHandler: SignatureHandler = {
   label: 'resultFollowUp.approvedOnPaper',
   subject: followUpSubject,
   power: (typing, {unitId, partId}) => loadExceptionSigningPolicy(typing, unitId, partId),

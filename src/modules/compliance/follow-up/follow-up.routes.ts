@@ -2,14 +2,14 @@ import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
 import {buildSubmitForApprovalForm, decisionPath} from '#services/approvals'
 import {listFileViews} from '#services/files'
+import {listRoutes} from '#services/lists'
 import {
   buildScanOptions,
   commonPaperRecordFields,
-  createSignerSuggestions,
+  createSignerWidgets,
   mistakenlyAttachedScansField,
   requiredScansField,
-} from '#services/from-paper'
-import {listRoutes} from '#services/lists'
+} from '#services/signatures'
 import type {Day} from '#thai'
 import {type Ctx, correctionReason, field, formGroup, type PageRouteRegistrar, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -161,7 +161,7 @@ export const followUpRoutes: PageRouteRegistrar = (router, deps) => {
     suggest,
     requireOpen: ({result, exceptions}) => assertCanRequestException(result, exceptions),
     fields: {...exceptionFields, ...commonPaperRecordFields, scans: requiredScansField},
-    widgets: ({result}, t, ctx) => createSignerSuggestions(deps, ruleExceptionApprovalKindName)(result, t, ctx),
+    widgets: ({result}, t, ctx) => createSignerWidgets(deps, ruleExceptionApprovalKindName)(result, t, ctx),
     check: ({doneOn, untilOn}) => [
       ...notAhead('doneOn', doneOn),
       ...problemIf(doneOn && untilOn && doneOn > untilOn, 'untilOn', 'afterEnd'),

@@ -4,7 +4,7 @@ import {type Ability, type Deps, type Reader, recordKinds, type Subject, type Ta
 import type {RuleSubject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {filesOfRecord} from '#services/files'
-import {listPaperEntries, parseScanIds} from '#services/from-paper'
+import {listPaperEntries, parseScanIds} from '#services/signatures'
 import {followUpById} from './follow-up.store.ts'
 import {findResultRuleSubject, followUpSubject} from './follow-up.ts'
 import type {RecordRuleKey} from './tables.ts'

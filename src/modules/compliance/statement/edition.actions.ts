@@ -3,11 +3,11 @@ import {conflict, invalidField, newId, orNotFound} from '#lib'
 import {
   type ApprovalResult,
   type ApprovalSubmissionInput,
-  loadOfficeNames,
   submitForApproval,
   supersedeEarlierRequests,
   withdrawReturnedRequest,
 } from '#services/approvals'
+import {loadOfficeNames} from '#services/signatures'
 import {acquireCheckLock} from '../check.store.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {deleteSecretResults, listStatementEditions, statementEditions} from './edition.store.ts'

@@ -1,7 +1,7 @@
 // Builds the annex of a compliance statement that reports on secret records. Every edition of the statement has this
 // annex, even if there is nothing secret to report.
 import {type Deps, translator} from '#core'
-import {loadOfficeNames} from '#services/approvals'
+import {loadOfficeNames} from '#services/signatures'
 import type {PageViewerContext} from '#web'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {loadStatementSecretResultCounts} from './edition.store.ts'

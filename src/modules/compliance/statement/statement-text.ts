@@ -6,14 +6,13 @@ import {translator} from '#core'
 import {createImmutableJsonReader} from '#lib'
 import {
   buildLabelledDocumentBlocks,
-  type DocumentBlock,
   documentCell,
   headingBlock,
   linesToBlocks,
   numericCell,
   textBlock,
 } from '#services/approvals'
-import {documentBlockSchema} from '#services/documents'
+import {type DocumentBlock, documentBlockSchema} from '#services/documents'
 import {formatNumber} from '#thai'
 import {parseStatementRemedies, type StaffWrittenStatementTexts} from './edition.ts'
 import {

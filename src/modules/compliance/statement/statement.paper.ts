@@ -1,14 +1,8 @@
 // Builds the printed compliance statement, and the approval request for signing it.
 import {canSome, type Deps, type Reader, translator} from '#core'
-import {
-  type ApprovalKind,
-  findExpectedSigner,
-  listDecisionSteps,
-  listRecordDecisions,
-  loadOfficeNames,
-  toBlockViews,
-} from '#services/approvals'
-import {type DocumentTemplate, readSignatureLines} from '#services/documents'
+import {type ApprovalKind, findExpectedSigner, listDecisionSteps, listRecordDecisions} from '#services/approvals'
+import {type DocumentTemplate, readSignatureLines, toBlockViews} from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {compliancePaths} from '../addresses.ts'
 import {loadUnitNamesById} from '../result-list.store.ts'

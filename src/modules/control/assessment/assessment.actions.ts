@@ -1,13 +1,15 @@
 import {type Action, assertVersionUnchanged, can, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
-import {buildSignatureBlockLines, loadOfficeNames, loadUnitHeadSigningPolicy} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
-  type PaperActionHandler,
+  buildSignatureBlockLines,
+  loadOfficeNames,
+  loadUnitHeadSigningPolicy,
   type PaperDocumentDetails,
-  recordActionDoneOnPaper,
+  recordSignature,
   type ScannedPaper,
-} from '#services/from-paper'
+  type SignatureHandler,
+} from '#services/signatures'
 import {isSameName} from '#thai'
 import {isActingHeadMandate} from '../abilities.ts'
 import {assessmentSubject, mapControlComponents, maxControlRows} from '../control.ts'
@@ -172,7 +174,7 @@ export async function recordAssessmentFromPaper(
   assertVersionUnchanged(assessment, version)
   if ((await listAssessmentRows(tx.db, id)).some(({evaluation}) => evaluation === null))
     throw conflict('control.problem.copiedRows')
-  await recordActionDoneOnPaper(tx, deps, 'control-assessment-sent', {subjectId: id, unitId: assessment.unitId}, letter)
+  await recordSignature(tx, deps, 'control-assessment-sent', {subjectId: id, unitId: assessment.unitId}, letter)
   await submitFromPaper(tx, deps, assessment, letter, 'submitted')
   await resetReportToCollecting(tx, report)
 }
@@ -185,10 +187,13 @@ function assertSubmissionCurrent({submittedOn}: AssessmentTable, {doneOn}: Paper
   if (submittedOn !== doneOn) throw conflict('control.problem.superseded')
 }
 
-export const assessmentSubmissionOnPaperHandler: PaperActionHandler = {
+export const assessmentSubmissionOnPaperHandler: SignatureHandler = {
   label: 'control.act.assessment',
   subject: assessmentSubject,
-  power: (typing, {unitId}) => loadUnitHeadSigningPolicy(typing, unitId ?? '', 'control-assessment-sent'),
+  power: async (typing, {unitId}) => ({
+    ...(await loadUnitHeadSigningPolicy(typing, unitId ?? '', 'control-assessment-sent')),
+    isFromAgency: true,
+  }),
   async mayKeep(db, ability, {subjectId}) {
     const assessment = await assessmentById(db, subjectId)
     return assessment !== undefined && can(ability, 'transcribe', assessmentSubject, assessment)

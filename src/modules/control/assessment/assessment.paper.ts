@@ -1,9 +1,9 @@
 // The printed forms of an agency's assessment (ปค.4 and ปค.5), which are archived each time its head submits them.
 
 import type {Deps, Reader} from '#core'
-import {loadDocumentSigning} from '#services/approvals'
 import {
   type DocumentTemplate,
+  loadDocumentSigning,
   offerSignerLinks,
   pickDocumentSigner,
   unarchivedDocumentsQuery,

@@ -1,7 +1,7 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, type Message, notFound} from '#lib'
 import {showIssuedDocument, signerNote} from '#services/documents'
-import {commonPaperRecordFields, createSignerSuggestions, requiredScansField} from '#services/from-paper'
+import {commonPaperRecordFields, createSignerWidgets, requiredScansField} from '#services/signatures'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -260,7 +260,7 @@ export const assessmentRoutes: PageRouteRegistrar = (router, deps) => {
     load: createRecordByIdLoader(deps, assessments, 'transcribe'),
     lead: warning,
     fields: {...commonPaperRecordFields, scans: requiredScansField},
-    widgets: createSignerSuggestions(deps, 'control-assessment-sent'),
+    widgets: createSignerWidgets(deps, 'control-assessment-sent'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.recordAssessmentFromPaper(tx, deps, id, input, version),
   })

@@ -16,7 +16,7 @@ import {
   submitForApproval,
   withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {type PaperActionHandler, type PaperRecordTable, recordActionDoneOnPaper} from '#services/from-paper'
+import {type DatedSignature, recordSignature, type SignatureHandler} from '#services/signatures'
 import {addMonths, type Day, fiscalYearStart} from '#thai'
 import type {Input} from '#web'
 import {controlApprovalTypes, maxControlRows, riskPlanPath, riskPlanSubject} from '../control.ts'
@@ -163,14 +163,14 @@ export async function recordRiskPlanApprovalFromPaper(
   assertVersionUnchanged(plan, version)
   if (plan.approvedOn !== null) throw conflict('control.problem.approvedBefore')
   await assertPlanHasRisks(tx.db, id)
-  await recordActionDoneOnPaper(tx, deps, 'risk-plan-approved', {subjectId: id, unitId: plan.unitId}, input)
+  const earlier = await recordSignature(tx, deps, 'risk-plan-approved', {subjectId: id, unitId: plan.unitId}, input)
   await riskPlans.change(tx, plan, {state: 'proposed'}, 'proposed')
   await submitForApproval(tx, deps, {
     matter: controlApprovalTypes.plan,
     subjectId: id,
     route: null,
     note: null,
-    earlier: input,
+    earlier,
   })
 }
 
@@ -179,7 +179,7 @@ export async function recordRiskPlanApprovalFromPaper(
  * signature must still be the plan's latest.
  * @throws Refusal conflict: the plan was revised or reported on since
  */
-async function lockAsSigned(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
+async function lockAsSigned(tx: Tx, {subjectId, doneOn}: DatedSignature) {
   const plan = await riskPlans.locked(tx, subjectId, null)
   if (plan.state !== 'approved' || plan.signedOn !== doneOn) throw conflict('control.problem.superseded')
   return plan
@@ -190,13 +190,13 @@ async function lockAsSigned(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
  * since. Comparing signature dates is not enough, because a report may be dated the same day as the approval.
  * @throws Refusal conflict
  */
-async function lockUnreportedPlan(tx: Tx, entry: PaperRecordTable) {
+async function lockUnreportedPlan(tx: Tx, entry: DatedSignature) {
   const plan = await lockAsSigned(tx, entry)
   if (plan.reportedOn !== null) throw conflict('control.problem.superseded')
   return plan
 }
 
-export const riskPlanApprovalOnPaperHandler: PaperActionHandler = {
+export const riskPlanApprovalOnPaperHandler: SignatureHandler = {
   label: 'control.act.plan',
   subject: riskPlanSubject,
   power: createApprovalSigningPolicyLoader(controlApprovalTypes.plan),
@@ -238,18 +238,18 @@ export async function recordRiskResultsFromPaper(
   if (plan.reportedOn !== null) throw conflict('control.problem.reportedBefore')
   await requireResults(tx.db, id)
   assertReportable(plan, input.doneOn)
-  await recordActionDoneOnPaper(tx, deps, 'risk-results-reported', {subjectId: id, unitId: plan.unitId}, input)
+  const earlier = await recordSignature(tx, deps, 'risk-results-reported', {subjectId: id, unitId: plan.unitId}, input)
   await riskPlans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
   await submitForApproval(tx, deps, {
     matter: controlApprovalTypes.results,
     subjectId: id,
     route: null,
     note: null,
-    earlier: input,
+    earlier,
   })
 }
 
-export const riskResultsOnPaperHandler: PaperActionHandler = {
+export const riskResultsOnPaperHandler: SignatureHandler = {
   ...riskPlanApprovalOnPaperHandler,
   label: 'control.act.results',
   power: createApprovalSigningPolicyLoader(controlApprovalTypes.results),

@@ -17,8 +17,8 @@ import {
   textBlock,
 } from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
-import {listPaperEntries} from '#services/from-paper'
 import type {YearlyReportGenerator} from '#services/live-pages'
+import {listPaperEntries} from '#services/signatures'
 import {controlApprovalTypes, governorApprovalRoutes, riskPlanPath, riskPlanSubject} from '../control.ts'
 import {
   buildControlDocument,

@@ -2,7 +2,7 @@ import {can, type Translate} from '#core'
 import {calculateMatrixRiskLevel, matrixRiskThresholds} from '#modules/audit'
 import {offerRequestSigners, paperApprovalFields, requestDocumentName} from '#services/approvals'
 import {approvedEditionPath, buildDraftLinksNotice, showIssuedDocument, signerNote} from '#services/documents'
-import {createSignerSuggestions} from '#services/from-paper'
+import {createSignerWidgets} from '#services/signatures'
 import {addMonths, fiscalYearOf, formatDay} from '#thai'
 import {
   correctionForm,
@@ -206,7 +206,7 @@ export const planRoutes: PageRouteRegistrar = (router, deps) => {
     load: editable,
     requireOpen: ({id}) => act.assertPlanHasRisks(deps.db, id),
     fields: paperApprovalFields,
-    widgets: createSignerSuggestions(deps, 'risk-plan-approved'),
+    widgets: createSignerWidgets(deps, 'risk-plan-approved'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.recordRiskPlanApprovalFromPaper(tx, deps, id, input, version),
   })
@@ -214,7 +214,7 @@ export const planRoutes: PageRouteRegistrar = (router, deps) => {
     path: `${planRoute}/results/from-paper`,
     load: editable,
     fields: paperApprovalFields,
-    widgets: createSignerSuggestions(deps, 'risk-results-reported'),
+    widgets: createSignerWidgets(deps, 'risk-results-reported'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.recordRiskResultsFromPaper(tx, deps, id, input, version),
   })

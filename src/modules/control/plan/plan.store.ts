@@ -1,4 +1,5 @@
 import {buildNameLookup, cached, entity, type Reader, translator, withEvents} from '#core'
+import {selectSignedSteps} from '#services/approvals'
 import {controlApprovalTypes, riskPlanPath, riskPlanSubject} from '../control.ts'
 import {sortRisksByScore} from './plan.ts'
 
@@ -33,15 +34,15 @@ export const listPlannedRisks = async (db: Reader, planId: string) =>
 
 /** The date and signature of the plan's latest approval. */
 export const findLastPlanApproval = (db: Reader, planId: string) =>
-  db
-    .selectFrom('decision')
-    .innerJoin('decisionStep', 'decisionStep.decisionId', 'decision.id')
-    .select(['decisionStep.signedOn', 'decisionStep.signature'])
+  selectSignedSteps(db)
+    .innerJoin('decision', 'decision.id', 'step.decisionId')
+    .clearSelect()
+    .select(['doneOn as signedOn', 'lines as signature'])
     .where('decision.subject', '=', riskPlanSubject)
     .where('decision.subjectId', '=', planId)
     .where('decision.matter', '=', controlApprovalTypes.plan)
     .where('decision.state', '=', 'approved')
-    .where('decisionStep.outcome', '=', 'approve')
+    .where('step.outcome', '=', 'approve')
     .orderBy('decision.id', 'desc')
     .executeTakeFirst()
 

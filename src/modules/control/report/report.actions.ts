@@ -10,7 +10,7 @@ import {
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, isSubunitWithinOffice, loadUnitDirectoryOnDate} from '#modules/personnel'
 import {type ApprovalSubmissionInput, submitForApproval, withdrawReturnedRequest} from '#services/approvals'
-import {listPaperEntries} from '#services/from-paper'
+import {listPaperEntries} from '#services/signatures'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {assessments, listAssessmentRowsOfReport, listReportAssessments} from '../assessment/assessment.store.ts'

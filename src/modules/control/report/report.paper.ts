@@ -5,10 +5,8 @@ import type {Reader} from '#core'
 import {conflict} from '#lib'
 import {
   type ApprovalKind,
-  type DocumentBlock,
   findExpectedSigner,
   findOpenDecision,
-  formatSignerNameLine,
   headingBlock,
   linesToBlocks,
   listRecordDecisions,
@@ -18,11 +16,12 @@ import {
 import {
   archiveIssuedDocument,
   buildBodyFromStandardWording,
+  type DocumentBlock,
   type DocumentTemplate,
   replaceArchivedSignature,
   unarchivedDocumentsQuery,
 } from '#services/documents'
-import {listPaperEntries} from '#services/from-paper'
+import {formatSignerNameLine, listPaperEntries} from '#services/signatures'
 import {fiscalYearEnd} from '#thai'
 import {controlApprovalTypes, governorApprovalRoutes, reportPath, reportSubject} from '../control.ts'
 import {

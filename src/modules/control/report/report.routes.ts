@@ -3,7 +3,7 @@ import {type Action, can, type Reader, type Translate} from '#core'
 import {forbidden, notFound, pluckIds} from '#lib'
 import {offerRequestSigners, paperApprovalFields, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument, signerNote} from '#services/documents'
-import {createSignerSuggestions} from '#services/from-paper'
+import {createSignerWidgets} from '#services/signatures'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -233,7 +233,7 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
     path: `${reportRoute}/from-paper`,
     load: editable,
     fields: paperApprovalFields,
-    widgets: createSignerSuggestions(deps, 'control-report-signed'),
+    widgets: createSignerWidgets(deps, 'control-report-signed'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => recordSignedReport(tx, deps, id, input, version),
   })

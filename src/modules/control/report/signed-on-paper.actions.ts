@@ -9,7 +9,7 @@ import {
   withdrawPriorPaperApproval,
 } from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
+import {recordSignature, type SignatureHandler} from '#services/signatures'
 import {type Day, fiscalYearEnd} from '#thai'
 import {controlApprovalTypes, reportSubject} from '../control.ts'
 import {buildCorrectedSignatureColumns, type ControlPaperApproval} from '../from-paper.ts'
@@ -33,7 +33,13 @@ function assertSignable(report: ReportTable, doneOn: Day): void {
 export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: ControlPaperApproval, version: number) {
   const report = await lockOpenReport(tx, id, version)
   assertSignable(report, input.doneOn)
-  await recordActionDoneOnPaper(tx, deps, 'control-report-signed', {subjectId: id, unitId: report.unitId}, input)
+  const earlier = await recordSignature(
+    tx,
+    deps,
+    'control-report-signed',
+    {subjectId: id, unitId: report.unitId},
+    input,
+  )
   const reviewedOn = report.state === 'reviewed' && (await findControlReview(tx.db, id))?.signedOn
   const province = (await loadUnitDirectoryOnDate(tx.db)).get(report.unitId)?.name ?? ''
   const merged: MergedReport = {
@@ -52,11 +58,11 @@ export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: 
     subjectId: id,
     route: null,
     note: null,
-    earlier: input,
+    earlier,
   })
 }
 
-export const controlReportOnPaperHandler: PaperActionHandler = {
+export const controlReportOnPaperHandler: SignatureHandler = {
   label: 'control.act.report',
   subject: reportSubject,
   power: createApprovalSigningPolicyLoader(controlApprovalTypes.certificate),

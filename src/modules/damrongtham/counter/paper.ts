@@ -1,8 +1,15 @@
 // The template shared by the letters and records of consumer disputes and permit applications. Official documents are
 // always in Thai.
 import type {Deps, Reader} from '#core'
-import {type DocumentBlock, headingBlock, loadOfficeNames, textBlock} from '#services/approvals'
-import {applyWording, buildBodyFromStandardWording, toDocumentView, type Wording} from '#services/documents'
+import {headingBlock, textBlock} from '#services/approvals'
+import {
+  applyWording,
+  buildBodyFromStandardWording,
+  type DocumentBlock,
+  toDocumentView,
+  type Wording,
+} from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {loadCentreLetterSigning} from '../letters/signing.ts'
 

@@ -2,7 +2,7 @@ import {type Ability, type Deps, hasChangedFields, type Reader, type Tx} from '#
 import {conflict, invalid, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {validateUploads} from '#services/files'
-import {logBackdatedActionForAuditors} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/late-entries'
 import {hashReceiptCode, isReceiptCode, newReceiptCode} from '#services/portal'
 import {readSetting} from '#services/settings'
 import {addYears, cleanText, type Day, fiscalYearOf, thaiWordSegmenter} from '#thai'

@@ -1,5 +1,5 @@
 import type {Deps, Reader, Tx} from '#core'
-import {conflict, invalid, pluckIds} from '#lib'
+import {conflict, invalid} from '#lib'
 import {
   chainOfCommandRoles,
   complaintCategories,
@@ -122,7 +122,8 @@ async function loadHandoverContent({db}: Tx, {keys}: Deps, row: MatterTable) {
   const petitioner = await loadPetitioner(db, row.id)
   const written = (await listMatterNotes(db, row.id)).reverse()
   const files = await listMatterFiles(db, row.id)
-  const originalIds = pluckIds(await listSignedLetterOriginals(db, await listLetterOwnerRecordIds(db, row.id)))
+  const originals = await listSignedLetterOriginals(db, await listLetterOwnerRecordIds(db, row.id))
+  const originalIds = [...new Set(originals.map(({subjectId}) => subjectId))]
   const scans = await filesOfRecords(db, 'IssuedPaper', originalIds)
   const sealed = [...(await filesOfRecord(db, petitionerSubject, row.id)), ...scans]
   const identity = decryptPetitionerIdentity(keys, petitioner)

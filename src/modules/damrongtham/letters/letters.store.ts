@@ -56,7 +56,7 @@ const editionIds = (db: Reader, subjectIds: string[]) =>
   db.selectFrom('issuedPaper').select('id').where('subjectId', 'in', subjectIds)
 
 export const listSignedLetterOriginals = (db: Reader, subjectIds: string[]) =>
-  db.selectFrom('signedOriginal').selectAll().where('id', 'in', editionIds(db, subjectIds)).execute()
+  db.selectFrom('signature').selectAll().where('subjectId', 'in', editionIds(db, subjectIds)).execute()
 
 /**
  * Applies the redaction function `hide` to letters' custom wording, typed heads and the changes noted by their signers.
@@ -79,7 +79,7 @@ export async function redactLetters(db: Writer, subjectIds: string[], hide: (tex
   for (const {id, signerChanges} of await listSignedLetterOriginals(db, subjectIds))
     if (signerChanges && hide(signerChanges) !== signerChanges)
       await db
-        .updateTable('signedOriginal')
+        .updateTable('signature')
         .set({signerChanges: hide(signerChanges)})
         .where('id', '=', id)
         .execute()
@@ -94,7 +94,7 @@ export async function eraseLetterContent(db: Writer, subjectIds: string[]): Prom
   for (const table of ['documentWording', 'documentDraft'] as const)
     await db.deleteFrom(table).where('subjectId', 'in', subjectIds).execute()
   for (const {id} of await listSignedLetterOriginals(db, subjectIds))
-    await db.updateTable('signedOriginal').set({fileId: null, signerChanges: null}).where('id', '=', id).execute()
+    await db.updateTable('signature').set({scans: '[]', signerChanges: null}).where('id', '=', id).execute()
 }
 
 export const hasMatterRedactions = async (db: Reader, matterId: string): Promise<boolean> =>

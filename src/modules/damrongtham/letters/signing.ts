@@ -1,14 +1,16 @@
 // Who may sign the centre's letters. Nobody whom a matter concerns is offered.
 import type {Deps, Office, Reader} from '#core'
-import {formatSignerNameLine, listDocumentSigners, loadDocumentSigning, type SignerQuery} from '#services/approvals'
 import {
   applyWording,
   type BuiltDocument,
   type DocumentSigner,
+  type DocumentSignerQuery,
   type DocumentSigning,
+  loadDocumentSigning,
   loadLastEditionModel,
   toSignatureModel,
 } from '#services/documents'
+import {formatSignerNameLine, listSigners} from '#services/signatures'
 import {type Day, isSameName} from '#thai'
 import {listMatterAccessExclusions, listMatterRoleHolders} from '../concern/concern.store.ts'
 import {type BarredPerson, isRoleHolderBarredBy} from '../concern/concern.ts'
@@ -16,7 +18,7 @@ import {referralSignerPositions} from '../link/link.ts'
 import {resolveMatterSigner} from '../link/signer.ts'
 import {centreDelegableDocuments} from './delegable.ts'
 
-type CentreLetter = Pick<SignerQuery, 'earliestDay'> & {
+type CentreLetter = Pick<DocumentSignerQuery, 'earliestDay'> & {
   unitId: string
   day: Day
   /** The matter that the letter is about, if any. */
@@ -39,8 +41,8 @@ async function listConcernedPeople(deps: Deps, db: Reader, matterId: string, {un
     ...holders.filter((each) => bars.some((bar) => isRoleHolderBarredBy(bar, each))),
   ]
   for (const office of referralSignerPositions.filter((each) => bars.some(({post}) => post === each)))
-    for (const signer of await listDocumentSigners(deps, db, {offices: [office], unitId, day, matter: ''}))
-      if (signer.name && isActingCapacity(signer)) people.push({accountId: null, officialId: null, name: signer.name})
+    for (const signer of await listSigners(deps, db, {offices: [office], unitId, matter: ''}, day))
+      if (isActingCapacity(signer)) people.push({accountId: null, officialId: null, name: signer.name})
   return people
 }
 

@@ -1,8 +1,8 @@
 // Records referral letters that were sent to an agency before their matter was entered in Mukda.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
 import {readSetting} from '#services/settings'
+import {recordSignature, type SignatureHandler} from '#services/signatures'
 import type {Day} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -50,7 +50,7 @@ export async function recordImportedReferral(
     informant: 'blank',
   } as const
   const subjectId = await referralEntity.add(tx, 'edit', row, 'sent')
-  await recordActionDoneOnPaper(
+  await recordSignature(
     tx,
     deps,
     'link-sent',
@@ -61,7 +61,7 @@ export async function recordImportedReferral(
   return subjectId
 }
 
-export const referralSentOnPaperHandler: PaperActionHandler = {
+export const referralSentOnPaperHandler: SignatureHandler = {
   label: 'openMatters.sent',
   subject: referralSubject,
   async mayKeep(db, ability, {subjectId}) {

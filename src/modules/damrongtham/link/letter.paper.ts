@@ -3,15 +3,7 @@
 import {hash} from 'node:crypto'
 import {type Caller, type Deps, type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
-import {
-  buildBodyAsSubmitted,
-  findPendingSigner,
-  formatOfficePosition,
-  listDocumentSigners,
-  listRecordDecisions,
-  loadOfficeNames,
-  parseNamesAtSubmission,
-} from '#services/approvals'
+import {buildBodyAsSubmitted, findPendingSigner, listRecordDecisions, parseNamesAtSubmission} from '#services/approvals'
 import {
   applyWording,
   type DocumentAuthorAccess,
@@ -24,6 +16,7 @@ import {
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
+import {formatOfficePosition, listSigners, loadOfficeNames} from '#services/signatures'
 import {bangkokDateTime, bangkokDay, type Day, formatDay} from '#thai'
 import {requireMatterLetterEditor} from '../letters/authorship.ts'
 import {centreDelegableDocuments} from '../letters/delegable.ts'
@@ -71,7 +64,7 @@ export async function buildReferralSignatureLines(deps: Deps, db: Reader, link: 
     : ((await findPendingSigner(deps, db, {matter: referralDocumentType, subjectId: link.id})) ?? signers[0]).lines
   if (!office || office === 'governor' || concernsGovernor) return {lines, lacksDelegation: false}
   const matter = [centreDelegableDocuments.matter, referralDocumentType]
-  const forGovernor = (await listDocumentSigners(deps, db, {unitId, day, matter})).filter(
+  const forGovernor = (await listSigners(deps, db, {unitId, matter}, day)).filter(
     ({capacity, name}) => capacity !== 'holder' && signers.some((each) => each.name === name),
   )
   return {

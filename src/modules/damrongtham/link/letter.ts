@@ -3,7 +3,7 @@
 import type {Deps, Reader} from '#core'
 import type {Problem} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import type {Day} from '#thai'
 import type {ReferralLetterInput} from './link.fields.ts'
 

@@ -15,11 +15,11 @@ const selectLinksToEvaluate = (db: Reader) =>
     .select(['link.asked', 'link.reminders', 'link.readyOn', 'link.sentOn', 'link.countsFrom', 'link.reportedOn'])
     .select(['link.lastNewsOn', 'matter.closedOn as matterClosedOn', 'matter.outcome as matterOutcome'])
     .select(({selectFrom}) =>
-      selectFrom('paperRecord')
-        .select(({fn}) => fn.min('paperRecord.recordedOn').as('day'))
-        .whereRef('paperRecord.subjectId', '=', 'link.id')
-        .where('paperRecord.subject', '=', referralSubject)
-        .where('paperRecord.fromPaper', '=', 1)
+      selectFrom('signature')
+        .select(({fn}) => fn.min('signature.recordedOn').as('day'))
+        .whereRef('signature.subjectId', '=', 'link.id')
+        .where('signature.subject', '=', referralSubject)
+        .where('signature.source', '=', 'entry')
         .where('link.signature', 'is', null)
         .as('importedOn'),
     )

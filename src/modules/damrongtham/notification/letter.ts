@@ -2,8 +2,14 @@
 
 import type {Deps, Reader} from '#core'
 import {orNotFound} from '#lib'
-import {linesToBlocks, loadOfficeNames, toDocumentView} from '#services/approvals'
-import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
+import {linesToBlocks} from '#services/approvals'
+import {
+  buildBodyFromStandardWording,
+  type DocumentTemplate,
+  toDocumentView,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {formatDay} from '#thai'
 import {requireMatterLetterEditor} from '../letters/authorship.ts'
 import {loadCentreLetterSigning} from '../letters/signing.ts'

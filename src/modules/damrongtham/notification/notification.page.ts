@@ -1,5 +1,5 @@
 import type {Deps, Reader} from '#core'
-import {loadOfficeNames} from '#services/approvals'
+import {loadOfficeNames} from '#services/signatures'
 import {loadNextDisputeStep} from '../consumer/under-way.ts'
 import {matterSubpath} from '../desk/matter-form.ts'
 import {listMatterReferrals, listReferralEntries} from '../link/link.store.ts'

@@ -96,7 +96,7 @@ async function redactMatterRows(
   const changes = {title: hidden('title', title), what: hide(what), spot: spot && hidden('spot', spot)}
   const touched = own.filter(({texts}) => texts.some(([, text]) => hide(text) !== text))
   await redactLetters(tx.db, await listLetterOwnerRecordIds(tx.db, matter.id), hide)
-  const rewrittenAlready = ['link', 'linkEntry', 'documentWording', 'documentDraft', 'signedOriginal']
+  const rewrittenAlready = ['link', 'linkEntry', 'documentWording', 'documentDraft', 'signature']
   for (const row of touched.filter(({table}) => !rewrittenAlready.includes(table)))
     await updateMatterTextRow(
       tx.db,

@@ -64,7 +64,7 @@ export async function listMatterTextRows(db: Reader, matterId: string): Promise<
   for (const {id, texts} of await listLetterHeads(db, subjectIds))
     found.push({table: 'documentDraft', id, texts, files: undefined})
   for (const {id, signerChanges} of await listSignedLetterOriginals(db, subjectIds))
-    found.push({table: 'signedOriginal', id, texts: [['signerChanges', signerChanges ?? '']], files: undefined})
+    found.push({table: 'signature', id, texts: [['signerChanges', signerChanges ?? '']], files: undefined})
   return found
 }
 

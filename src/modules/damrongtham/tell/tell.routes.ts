@@ -1,6 +1,5 @@
 import type {Deps, Translate} from '#core'
 import {buildRefusalNotice} from '#services/accounts'
-import {loadOfficeNames} from '#services/approvals'
 import {
   buildPortalFollowUpForm,
   type PortalSender,
@@ -11,6 +10,7 @@ import {
   type SubmittedPortalForm,
 } from '#services/portal'
 import {readSettings} from '#services/settings'
+import {loadOfficeNames} from '#services/signatures'
 import {type Fields, parseFields, type Routes, show, translatorFor} from '#web'
 import {isCentreStaffed} from '../concern/readers.ts'
 import {loadCentreOptionLists} from '../lists.ts'

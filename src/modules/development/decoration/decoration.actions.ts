@@ -11,7 +11,7 @@ import {
   removeDecoration,
   serviceMedal,
 } from '#modules/personnel'
-import {isSamePerson} from '#services/from-paper'
+import {isSamePerson} from '#services/signatures'
 import type {Day} from '#thai'
 import {correctionReason, field, type Input, type RowSelection, requireSelectedRows, toUntranslatedOptions} from '#web'
 import {buildFieldError, requiredChoice} from '#web/fields'

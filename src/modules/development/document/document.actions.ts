@@ -1,7 +1,7 @@
 import {insertOrRejectDuplicate, type Tx} from '#core'
 import {conflict} from '#lib'
 import {buildYearlyPaperHandler, storeYearlyDocumentIn, type YearlyDocument} from '#services/approvals'
-import type {PaperActionHandler} from '#services/from-paper'
+import type {SignatureHandler} from '#services/signatures'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {findDevelopmentYear} from '../year/year.store.ts'
 import {developmentDocumentTemplate} from './document.paper.ts'
@@ -39,7 +39,7 @@ export const yearlyDevelopmentDocument: YearlyDocument<DevelopmentDocument> = {
   },
 }
 
-export const developmentApprovalOnPaperHandler: PaperActionHandler = {
+export const developmentApprovalOnPaperHandler: SignatureHandler = {
   ...buildYearlyPaperHandler(yearlyDevelopmentDocument, 'developmentDocument.signedAct'),
   async labelOf({db}, id) {
     const document = await findDevelopmentDocument(db, {id})

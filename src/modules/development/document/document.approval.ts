@@ -3,7 +3,7 @@
 import {translator} from '#core'
 import {listOfficialIdsAndNames} from '#modules/personnel'
 import {type ApprovalKind, buildYearlyApprovalHooks} from '#services/approvals'
-import {isSamePerson} from '#services/from-paper'
+import {isSamePerson} from '#services/signatures'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {citation} from '../decoration/eligibility.ts'
 import {yearlyDevelopmentDocument} from './document.actions.ts'

@@ -7,9 +7,8 @@ import {
   parseDecisionContent,
   parseNamesAtSubmission,
   readApprovingSignature,
-  toDocumentView,
 } from '#services/approvals'
-import type {DocumentTemplate} from '#services/documents'
+import {type DocumentTemplate, toDocumentView} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {readDevelopmentApprovals} from './document.store.ts'
 import {

@@ -2,7 +2,7 @@
 
 import {type Action, can, type Deps, type Reader, type Translate, translator} from '#core'
 import {loadFormerOfficialNames, loadOfficialPositionsOnDate, loadUnitDirectoryOnDate} from '#modules/personnel'
-import {findOfficeHolderOn} from '#services/approvals'
+import {findOfficeHolderOn} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageViewerContext} from '#web'
 import {coursePath} from '../course/course.ts'

@@ -5,15 +5,19 @@ import {
   type ApprovalKind,
   appendAmendmentNumberToTitle,
   buildApprovalRequest,
-  type DocumentBlock,
   loadYearlySignature,
   parseDecisionContent,
   parseNamesAtSubmission,
   type RequestFacts,
   toDocumentBlocks,
-  toDocumentView,
 } from '#services/approvals'
-import {buildBodyFromStandardWording, type DocumentAuthorGuard, type DocumentTemplate} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type DocumentAuthorGuard,
+  type DocumentBlock,
+  type DocumentTemplate,
+  toDocumentView,
+} from '#services/documents'
 import {duties, dutyById} from '../duty.store.ts'
 import {type DutyTable, dutyPath, dutySubject} from '../duty.ts'
 import {buildDutySheet} from '../evidence/live.ts'

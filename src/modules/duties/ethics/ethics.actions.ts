@@ -1,15 +1,15 @@
 import {assertVersionUnchanged, can, type Deps, type ReasonOnlyInput, type RowOf, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {loadOfficialPositionsOnDate, officialPath} from '#modules/personnel'
-import {loadUnitHeadSigningPolicy} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
   buildSignerCheckContext,
-  recordSignatureWithoutPageNotice,
+  loadUnitHeadSigningPolicy,
+  recordSignature,
   type SignerCheckContext,
   type SigningPolicy,
   withdrawSignatures,
-} from '#services/from-paper'
+} from '#services/signatures'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {duties} from '../duty.store.ts'
@@ -196,7 +196,7 @@ export async function recordMisconductMeasureSigner(tx: Tx, deps: Deps, official
     facts,
   }
   await withdrawSignatures(tx, on)
-  await recordSignatureWithoutPageNotice(
+  await recordSignature(
     tx,
     deps,
     measureOrderAct,

@@ -2,7 +2,7 @@
 // on the home page.
 import {type Caller, can, canSome, type Deps, translator} from '#core'
 import {pluckIds} from '#lib'
-import {loadSignerNotes} from '#services/from-paper'
+import {loadSignerNotes} from '#services/signatures'
 import type {Task} from '#services/tasks'
 import type {PanelLoader} from '#web'
 import {conductBreaches, listUnansweredEthicsQuestions} from './ethics.store.ts'

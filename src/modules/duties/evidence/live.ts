@@ -1,9 +1,9 @@
 // A live page is a page that Mukda generates from its own records as evidence for a yearly duty. It shows current data
 // while the duty's year is open, and is archived when the year closes.
 import {type Deps, type Reader, translator} from '#core'
-import {loadOfficeNames} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'
 import {buildReportBlocksModel, collectYearlyReportGenerators, type GeneratedReportBlock} from '#services/live-pages'
+import {loadOfficeNames} from '#services/signatures'
 import {dutyById, dutyEvidenceById} from '../duty.store.ts'
 import {type DutyEvidenceTable, dutyItemPath} from '../duty.ts'
 import {loadLatestPublishedPageSnapshot} from '../openness/disclosure.store.ts'

@@ -13,7 +13,7 @@ import {
   submitForApproval,
   withdrawRequest,
 } from '#services/approvals'
-import {type PaperActionHandler, recordActionDoneOnPaper, withdrawPaperEntries} from '#services/from-paper'
+import {recordSignature, type SignatureHandler, withdrawPaperEntries} from '#services/signatures'
 import type {Day} from '#thai'
 import type {Input} from '#web'
 import {duties, dutyById} from '../duty.store.ts'
@@ -114,9 +114,15 @@ export async function submitPmqaReview(
     'pmqa-reviewed',
     own ? {after: {overall: formatPmqaScore(own.overall)}} : {},
   )
-  if (earlier)
-    await recordActionDoneOnPaper(tx, deps, 'pmqa-approved', {subjectId: dutyId, unitId: row.unitId}, earlier)
-  return submitForApproval(tx, deps, {matter: pmqaDocumentType, subjectId: dutyId, ...input, route: null, earlier})
+  const signed =
+    earlier && (await recordSignature(tx, deps, 'pmqa-approved', {subjectId: dutyId, unitId: row.unitId}, earlier))
+  return submitForApproval(tx, deps, {
+    matter: pmqaDocumentType,
+    subjectId: dutyId,
+    ...input,
+    route: null,
+    earlier: signed,
+  })
 }
 
 /**
@@ -261,7 +267,7 @@ export async function reopenPmqaApproval(tx: Tx, dutyId: string): Promise<void> 
  * Handles a PMQA approval that was signed on paper and entered later. There is no `withdraw` handler, because users
  * withdraw the approval by amending the assessment.
  */
-export const pmqaApprovalOnPaperHandler: PaperActionHandler = {
+export const pmqaApprovalOnPaperHandler: SignatureHandler = {
   label: 'pmqa.stage.approved',
   subject: dutySubject,
   power: createApprovalSigningPolicyLoader(pmqaDocumentType),

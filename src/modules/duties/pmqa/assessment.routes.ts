@@ -2,7 +2,7 @@ import type {Deps, Translate} from '#core'
 import {readJson} from '#lib'
 import {offerRequestSigners, paperApprovalFields, requestDocumentName, submissionDateField} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
-import {createSignerSuggestions} from '#services/from-paper'
+import {createSignerWidgets} from '#services/signatures'
 import {type Ctx, correctionReason, type FormViewContext, field, formGroup, type Routes} from '#web'
 import {buildFieldError, requiredChoice} from '#web/fields'
 import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
@@ -144,7 +144,7 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
   form('from-paper', {
     ...stepFormOptions('from-paper', ({own, t}) => ({score: scoreOrMissing(own, t)})),
     fields: paperApprovalFields,
-    widgets: ({duty}, t, ctx) => createSignerSuggestions(deps, 'pmqa-approved')(duty, t, ctx),
+    widgets: ({duty}, t, ctx) => createSignerWidgets(deps, 'pmqa-approved')(duty, t, ctx),
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
     run: (tx, {duty}, paper, {version}) => submitPmqaReview(tx, deps, duty.id, version, {note: null}, paper),
     flash: 'dutyItem.said',

@@ -13,13 +13,13 @@ import {
   findExpectedSigner,
   listDecisionSteps,
   listRecordDecisions,
-  loadOfficeNames,
   numericCell,
   parseNamesAtSubmission,
   textBlock,
 } from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, readSignatureLines} from '#services/documents'
 import {buildReportBlocksModel, type GeneratedReportBlock, type YearlyReportGenerator} from '#services/live-pages'
+import {loadOfficeNames} from '#services/signatures'
 import {duties, dutyById} from '../duty.store.ts'
 import {dutyItemPath, dutyPath, dutySubject} from '../duty.ts'
 import {applyPmqaDecision, reopenPmqaApproval, submitPmqaReview, updatePmqaReviewDate} from './assessment.actions.ts'

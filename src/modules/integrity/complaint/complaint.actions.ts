@@ -1,6 +1,6 @@
 import type {Deps, Tx} from '#core'
 import {attachUploads, type CleanedUpload} from '#services/files'
-import {logBackdatedActionForAuditors} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/late-entries'
 import {addComplainant, quarantineComplainantUploads} from '../complainant/complainant.actions.ts'
 import {findDocketIdByComplaintHash} from '../complainant/complainant.store.ts'
 import {createDocket, type NewAccused} from '../docket/docket.actions.ts'

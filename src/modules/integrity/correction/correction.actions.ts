@@ -4,16 +4,16 @@ import type {Deps, Reader, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, Refusal} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {attachUploads, filesOfRecord, filterUploadsByField, readFilesAsUploads, removeFile} from '#services/files'
+import {logBackdatedActionForAuditors} from '#services/late-entries'
+import {releaseExternalDocumentNumber} from '#services/registers'
 import {
   buildSignerCheckContext,
   listPaperEntries,
-  logBackdatedActionForAuditors,
   mistakenlyAttachedScansField,
-  recordActionDoneOnPaper,
+  recordSignature,
   removeScans,
   withdrawPaperEntries,
-} from '#services/from-paper'
-import {releaseExternalDocumentNumber} from '#services/registers'
+} from '#services/signatures'
 import {correctionReason, type RequestState, type Upload} from '#web'
 import {docketSteps, listDocketStepRows} from '../docket/docket.store.ts'
 import {docketStepSubject} from '../docket/docket.ts'
@@ -120,11 +120,11 @@ export async function correctStep(
     power &&
     (!isSamePaper || power.isOwnMatter || power.alert || filterUploadsByField(sent.uploads, 'scans').length > 0)
   ) {
-    // Delete the existing scans, because `recordActionDoneOnPaper` below stores them again with the new record of the paper
+    // Delete the existing scans, because `recordSignature` below stores them again with the new record of the paper
     // signature.
     for (const scanId of scanIds) await removeFile(tx, scanId)
     await withdrawPaperEntries(tx, {subject: docketStepSubject, id}, reason)
-    await recordActionDoneOnPaper(tx, deps, 'docket-step', record, mark, {power, fileIds: scanIds})
+    await recordSignature(tx, deps, 'docket-step', record, mark, {power, fileIds: scanIds})
   } else if (step.onDay !== row.onDay) await logBackdatedActionForAuditors(tx, deps, 'docket-step', record, step.onDay)
 
   await applyStepEffects(tx, {...at, ...(await refreshDocketState(tx, docketId))}, id)

@@ -7,7 +7,7 @@ import {
   signedOriginalFields,
 } from '#services/documents'
 import {listFileViews} from '#services/files'
-import {buildScanOptions} from '#services/from-paper'
+import {buildScanOptions} from '#services/signatures'
 import {buildFormWidgets, type Ctx, correctionReason, field, formModel, type Routes, translatorFor} from '#web'
 import {docketStepById} from '../docket/docket.store.ts'
 import {docketStepPath, docketStepSubject} from '../docket/docket.ts'
@@ -97,7 +97,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
     ...common('number'),
     fields: {
       letter: field.text(120),
-      signedOn: field.date({label: 'original.field.signedOn', optional: true}),
+      signedOn: field.date({label: 'paperRecord.field.doneOn', optional: true}),
       ...signedOriginalFields,
       reason: field.asRemovableField(correctionReason),
     },

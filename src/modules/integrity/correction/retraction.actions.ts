@@ -1,8 +1,8 @@
 // Retracts docket steps for a withdrawal or revocation, and recalculates a docket after any of its steps has changed.
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {Refusal} from '#lib'
-import {withdrawPaperEntries} from '#services/from-paper'
 import {releaseExternalDocumentNumber} from '#services/registers'
+import {withdrawPaperEntries} from '#services/signatures'
 import {docketSteps} from '../docket/docket.store.ts'
 import {docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'

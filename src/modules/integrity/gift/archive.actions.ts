@@ -7,7 +7,7 @@ import {
   listDocumentEditions,
   type SignedOriginalScanInput,
 } from '#services/documents'
-import {listPaperEntries} from '#services/from-paper'
+import {listPaperEntries} from '#services/signatures'
 import type {Day} from '#thai'
 import {giftMemorandum} from './gift.paper.ts'
 import {giftById} from './gift.store.ts'

@@ -3,23 +3,22 @@ import {conflict, invalid, invalidField, notFound, pluckIds} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {loadOfficialPositionsOnDate, provinceOfUnit} from '#modules/personnel'
 import {
-  buildSigningPolicyForOffices,
   correctPriorPaperApproval,
   createApprovalSigningPolicyLoader,
-  formatOfficePosition,
-  loadOfficeNames,
   withdrawPriorPaperApproval,
 } from '#services/approvals'
 import {readSignatureLines} from '#services/documents'
 import {attachUploads, filesOfRecord} from '#services/files'
 import {
+  buildSigningPolicyForOffices,
+  formatOfficePosition,
   listPaperEntries,
-  type PaperActionHandler,
-  recordActionDoneOnPaper,
-  recordSignatureWithoutPageNotice,
+  loadOfficeNames,
+  recordSignature,
   removeScans,
+  type SignatureHandler,
   withdrawSignatures,
-} from '#services/from-paper'
+} from '#services/signatures'
 import type {Day} from '#thai'
 import type {Input, Upload} from '#web'
 import {type IntegrityRecordChange, requireStateAllowsChange} from '../record-changes.ts'
@@ -145,7 +144,7 @@ export async function sendGiftReportToMinistry(
   id: string,
   sending: GiftReportForwardingInput,
 ): Promise<void> {
-  const {version, files, signerId: _, scan, signerChanges, ...input} = sending
+  const {version, files, signer: _, scan, signerChanges, ...input} = sending
   const gift = await lockGiftForChange(tx, 'sending', id, version)
   await gifts.change(tx, gift, input, 'sent-up')
   await archiveGiftReport(tx, deps, id, {on: input.sentUpOn, scan, signerChanges})
@@ -153,11 +152,11 @@ export async function sendGiftReportToMinistry(
 }
 
 export async function recordGiftRulingFromPaper(tx: Tx, deps: Deps, id: string, ruling: PaperGiftRulingInput) {
-  const {version, files, letter, signerId: _, scan, signerChanges, ...input} = ruling
+  const {version, files, letter, signer: _, scan, signerChanges, ...input} = ruling
   const gift = await lockGiftForChange(tx, 'paper-decision', id, version)
   await applyRuling(tx, gift, input, 'decided-on-paper')
   const paper = {signer: input.decidedByName, doneOn: input.decidedOn, paperNumber: null}
-  await recordSignatureWithoutPageNotice(tx, deps, 'gift-ruled', {subjectId: id, unitId: gift.unitId}, paper, {
+  await recordSignature(tx, deps, 'gift-ruled', {subjectId: id, unitId: gift.unitId}, paper, {
     field: 'decidedByName',
   })
   await archiveGiftReport(tx, deps, id, {
@@ -312,18 +311,12 @@ export async function recordGiftReport(
     {...reporter, ...buildGiftColumns(report), reportedOn: doneOn, state: 'reported'},
     'reported',
   )
-  await recordActionDoneOnPaper(
-    tx,
-    deps,
-    'gift-reported',
-    {subjectId: id, unitId},
-    {doneOn, paperNumber, scans, signer: null},
-  )
+  await recordSignature(tx, deps, 'gift-reported', {subjectId: id, unitId}, {doneOn, paperNumber, scans, signer: null})
   await attachGiftFiles(tx, {id, unitId}, report.files)
   return id
 }
 
-export const giftReportOnPaperHandler: PaperActionHandler = {
+export const giftReportOnPaperHandler: SignatureHandler = {
   label: 'gift.one',
   subject: giftSubject,
   async mayKeep(db, ability, {subjectId}) {
@@ -351,7 +344,7 @@ export const giftReportOnPaperHandler: PaperActionHandler = {
  * Handles a ruling on a gift that was signed on paper and entered later. No one in the province may rule on a gift that
  * the governor received.
  */
-export const giftRulingOnPaperHandler: PaperActionHandler = {
+export const giftRulingOnPaperHandler: SignatureHandler = {
   label: 'gift.field.ruling',
   subject: giftSubject,
   async power(typing, {subjectId, unitId}) {
@@ -365,7 +358,7 @@ export const giftRulingOnPaperHandler: PaperActionHandler = {
   },
 }
 
-export const giftPolicyOnPaperHandler: PaperActionHandler = {
+export const giftPolicyOnPaperHandler: SignatureHandler = {
   label: 'giftPolicy.state.declared',
   subject: giftPolicySubject,
   power: createApprovalSigningPolicyLoader(giftPolicyDocumentType),

@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {signedOriginalFields} from '#services/documents'
-import {commonPaperRecordFields} from '#services/from-paper'
+import {commonPaperRecordFields} from '#services/signatures'
 import {field, type Input, type Option, type VersionedInput} from '#web'
 import {optionalChoice} from '#web/fields'
 import {giftItemKinds, giftOutcomes, giverTypes, requiredGiftReportDetails} from './gift.ts'
@@ -57,7 +57,7 @@ export type GiftRulingInput = VersionedInput<typeof giftRulingFields>
 
 export const paperGiftRulingFields = {
   ...giftRulingFields,
-  decidedByName: field.text(240),
+  decidedByName: field.choiceOrText(240),
   decidedOn: field.actDay(),
   letter: field.text(120, {optional: true, label: 'gift.field.letter'}),
   ...signedOriginalFields,

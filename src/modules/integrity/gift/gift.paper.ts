@@ -1,24 +1,18 @@
 // The memorandum in which an official reports a gift.
 import {can, type Deps, type Reader, translator} from '#core'
-import {
-  buildMemorandumModel,
-  type DocumentBlock,
-  type DocumentBody,
-  documentCell,
-  formatOfficePosition,
-  formatSignerNameLine,
-  listDocumentSigners,
-  loadOfficeNames,
-  numericCell,
-} from '#services/approvals'
+import {buildMemorandumModel, documentCell, numericCell} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
+  type DocumentBlock,
+  type DocumentBody,
   type DocumentTemplate,
   type EditableDocument,
   loadBodyWithCustomWording,
+  loadDocumentSigning,
   pickDocumentSigner,
   unarchivedDocumentsQuery,
 } from '#services/documents'
+import {formatOfficePosition, formatSignerNameLine, loadOfficeNames} from '#services/signatures'
 import {type Day, formatBaht, formatDay, isSameName} from '#thai'
 import {giftById, gifts} from './gift.store.ts'
 import {giftName, giftPath, giftPolicySubject, giftReportWordingKey, giftSubject, parseGiftItems} from './gift.ts'
@@ -110,7 +104,7 @@ async function buildRulingSignature(deps: Deps, db: Reader, gift: GiftTable, add
       : {name: null, lines: [formatSignerNameLine(), addressee]}
     return {deciderSignature: signer.lines}
   }
-  const signers = await listDocumentSigners(deps, db, {
+  const {signers} = await loadDocumentSigning(deps, db, {
     offices: ['governor', 'deputy-governor'],
     unitId,
     matter: rulingMatter,

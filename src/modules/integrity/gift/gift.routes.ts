@@ -1,18 +1,18 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound, type Problem} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {loadOfficeNames} from '#services/approvals'
 import {countDeletedInYear, findFirstYearWithDeletions, showDeletedRecord} from '#services/disposal'
 import {listDuplicateRegistryNumberQuestions, showIssuedDocument, signedDocumentPart} from '#services/documents'
 import {listFileViews} from '#services/files'
-import {
-  buildScanOptions,
-  createSignerSuggestions,
-  loadSignerNotes,
-  mistakenlyAttachedScansField,
-} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
+import {
+  buildScanOptions,
+  createSignerWidgets,
+  loadOfficeNames,
+  loadSignerNotes,
+  mistakenlyAttachedScansField,
+} from '#services/signatures'
 import {type Day, fiscalYearOf, isSameFullName} from '#thai'
 import {
   buildTranslatedOptions,
@@ -236,7 +236,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
       listDuplicateRegistryNumberQuestions(db, letter, reportedOn, {kind: giftMemorandum.name, subjectId: id}),
     widgets: async (gift, t, ctx) => ({
       ...(await rulingWidgets(gift, t)),
-      decidedByName: (await createSignerSuggestions(deps, 'gift-ruled', 'decidedOn')(gift, t, ctx)).signer,
+      decidedByName: (await createSignerWidgets(deps, 'gift-ruled', 'decidedOn')(gift, t, ctx)).signer,
     }),
     async check({decidedByName: name, decidedOn, ...input}, gift) {
       const isOwn = name && (isSameFullName(name, gift.reporter) || name === gift.reporter || name === gift.post)

@@ -8,7 +8,7 @@ import {
   type paperApprovalFields,
   submitForApproval,
 } from '#services/approvals'
-import {recordActionDoneOnPaper} from '#services/from-paper'
+import {recordSignature} from '#services/signatures'
 import {type Day, fiscalYearOf} from '#thai'
 import type {Input} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -85,14 +85,14 @@ export async function proposeGiftPolicy(
 ): Promise<string> {
   const open = await lockDraft(tx, unitId, fiscalYear)
   const subjectId = await giftPolicies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
-  if (earlier) await recordActionDoneOnPaper(tx, deps, 'gift-policy-declared', {subjectId, unitId}, earlier)
+  const signed = earlier && (await recordSignature(tx, deps, 'gift-policy-declared', {subjectId, unitId}, earlier))
   return submitForApproval(tx, deps, {
     matter: giftPolicyDocumentType,
     subjectId,
     route,
     proposedOn,
     note: null,
-    earlier,
+    earlier: signed,
   })
 }
 

@@ -1,12 +1,13 @@
 // The documents of the No Gift Policy: the approval request, and the announcement that the governor signs.
 
-import {type ApprovalKind, findExpectedSigner, linesToBlocks, loadOfficeNames} from '#services/approvals'
+import {type ApprovalKind, findExpectedSigner, linesToBlocks} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentAuthorGuard,
   type DocumentTemplate,
   readSignatureLines,
 } from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {formatDay} from '#thai'
 import {giftPolicies, giftPolicyById} from './gift.store.ts'
 import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, noGiftPolicyPath} from './gift.ts'

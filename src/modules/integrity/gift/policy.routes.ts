@@ -10,8 +10,8 @@ import {
   submissionDateField,
 } from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
-import {createSignerSuggestions, listPaperEntries} from '#services/from-paper'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {createSignerWidgets, listPaperEntries} from '#services/signatures'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -91,7 +91,7 @@ export function giftPolicyRoutes(router: Routes, deps: Deps): void {
     path: noGiftPolicyPath('from-paper'),
     fields: {fiscalYear: yearField([]), words: field.textarea(8000, {rows: 12}), ...paperApprovalFields},
     adapt: () => ({fiscalYear: yearField([String(fiscalYearOf(deps.clock.today()) - 1), ...years()])}),
-    widgets: (unitId, t, ctx) => createSignerSuggestions(deps, 'gift-policy-declared')({unitId}, t, ctx),
+    widgets: (unitId, t, ctx) => createSignerWidgets(deps, 'gift-policy-declared')({unitId}, t, ctx),
     values: async (unitId) => ({
       fiscalYear: years()[0],
       words: (await listGiftPolicies(deps.db, unitId))[0]?.words ?? defaultGiftPolicyText,

@@ -1,6 +1,6 @@
 import {type Action, can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
-import {listPaperEntries, paperEntryPath} from '#services/from-paper'
+import {listPaperEntries, signaturePath} from '#services/signatures'
 import {giftActionDefinitions, listWithdrawableGiftSteps} from './gift.actions.ts'
 import {gifts} from './gift.store.ts'
 import {giftPath, giftSubject, isGiftReportIncomplete} from './gift.ts'
@@ -34,5 +34,5 @@ export async function findFormToFixGiftBreach(
   }
   if (gift.completedOn) return offer(`${path}/completeness`, 'record')
   const entry = (await listPaperEntries(db, {subject: giftSubject, id})).find(({act}) => act === 'gift-reported')
-  return offer(`${entry ? paperEntryPath(entry.id) : path}/correction`, 'record')
+  return offer(`${entry ? signaturePath(entry.id) : path}/correction`, 'record')
 }

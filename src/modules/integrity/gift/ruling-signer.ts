@@ -1,8 +1,7 @@
 // Finds who signs the ruling on a gift.
 import type {Deps, Reader} from '#core'
-import {loadDocumentSigning} from '#services/approvals'
-import {pickDocumentSigner} from '#services/documents'
-import {isSamePerson} from '#services/from-paper'
+import {loadDocumentSigning, pickDocumentSigner} from '#services/documents'
+import {isSamePerson} from '#services/signatures'
 import {giftById} from './gift.store.ts'
 import {giftReportWordingKey} from './gift.ts'
 import type {GiftTable} from './tables.ts'

@@ -1,7 +1,8 @@
 // The docket step that records documents and objects as evidence. Each file is stored with the hash of its content as
 // received.
 import {sanitiseFileName} from '#lib/file-kinds'
-import {type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
+import {headingBlock, textBlock} from '#services/approvals'
+import type {DocumentBlock} from '#services/documents'
 import {isFinalDocketState} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import * as ask from '../step/ask.ts'

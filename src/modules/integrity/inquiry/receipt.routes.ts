@@ -1,7 +1,7 @@
 import {type Deps, recordReadAccess} from '#core'
 import {notFound} from '#lib'
-import {loadOfficeNames} from '#services/approvals'
 import {showDocument} from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {type Ctx, parseQueryParams, type Routes} from '#web'
 import {dockets} from '../docket/docket.store.ts'
 import {requireDocket} from '../docket/lock.ts'

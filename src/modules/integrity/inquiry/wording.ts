@@ -1,12 +1,8 @@
 // Thai phrases shared by the documents of an inquiry.
-import {
-  type DocumentBlock,
-  formatOfficePosition,
-  headingBlock,
-  linesToBlocks,
-  loadOfficeNames,
-  textBlock,
-} from '#services/approvals'
+
+import {headingBlock, linesToBlocks, textBlock} from '#services/approvals'
+import type {DocumentBlock} from '#services/documents'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import type {InquiryMember} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'

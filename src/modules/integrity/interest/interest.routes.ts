@@ -3,9 +3,9 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {findDeletionMarker, showDeletedRecord} from '#services/disposal'
 import {listFileViews} from '#services/files'
-import {buildScanOptions, mistakenlyAttachedScansField, removeScans} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
+import {buildScanOptions, mistakenlyAttachedScansField, removeScans} from '#services/signatures'
 import {
   type Ctx,
   correctionForm,

@@ -1,7 +1,8 @@
 // Thai phrases shared by the documents of disciplinary decisions.
 
 import type {Penalty} from '#modules/committee'
-import {type DocumentBlock, linesToBlocks} from '#services/approvals'
+import {linesToBlocks} from '#services/approvals'
+import type {DocumentBlock} from '#services/documents'
 import {addMonths, type Day, formatBaht, formatMonth} from '#thai'
 import {civilServiceAct} from '../acts.ts'
 import {determineProceedingsBasis, findAntiCorruptionFinding} from '../branch/basis.ts'

@@ -2,15 +2,8 @@
 // folder can read it, so it contains none of the complainant's text, not even the complaint's title.
 
 import {type Deps, recordReadAccess} from '#core'
-import {
-  type DocumentBlock,
-  documentCell,
-  headingBlock,
-  linesToBlocks,
-  numericCell,
-  toDocumentView,
-} from '#services/approvals'
-import {showDocument} from '#services/documents'
+import {documentCell, headingBlock, linesToBlocks, numericCell} from '#services/approvals'
+import {type DocumentBlock, showDocument, toDocumentView} from '#services/documents'
 import {filesOfRecord, filesOfRecords} from '#services/files'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'

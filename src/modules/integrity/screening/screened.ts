@@ -1,7 +1,8 @@
 // The docket step that screens a new complaint, with five possible outcomes.
 
 import type {Problem} from '#lib'
-import {type DocumentBlock, headingBlock, linesToBlocks} from '#services/approvals'
+import {headingBlock, linesToBlocks} from '#services/approvals'
+import type {DocumentBlock} from '#services/documents'
 import {civilServiceAct} from '../acts.ts'
 import type {ScreeningOutcome} from '../docket/details.ts'
 import {findLastStep, isAwaitingScreening, listAccusedStates} from '../docket/state.ts'

@@ -1,7 +1,8 @@
 // Who may sign a docket's documents.
 import type {Deps, Reader} from '#core'
-import {findExpectedSigner, loadDocumentSigning, type SignerQuery} from '#services/approvals'
-import {isSamePerson} from '#services/from-paper'
+import {findExpectedSigner} from '#services/approvals'
+import {loadDocumentSigning} from '#services/documents'
+import {isSamePerson, type SignerQuery} from '#services/signatures'
 import type {Day} from '#thai'
 import {isBarredFromDocket} from '../docket/concern.ts'
 import {disciplineDocumentType, docketLettersMatter} from '../docket/docket.ts'

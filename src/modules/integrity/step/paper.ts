@@ -2,12 +2,14 @@
 // issued.
 
 import {type Deps, type Reader, type Translate, translator} from '#core'
-import {type DocumentBlock, listRecordDecisions, parseNamesAtSubmission, toDocumentView} from '#services/approvals'
+import {listRecordDecisions, parseNamesAtSubmission} from '#services/approvals'
 import {
+  type DocumentBlock,
   type DocumentTemplate,
   type DocumentViewAndModel,
   loadLetterFieldChanges,
   readSignatureLines,
+  toDocumentView,
 } from '#services/documents'
 import {formatDay} from '#thai'
 import {docketById, docketStepById, loadDossier} from '../docket/docket.store.ts'

@@ -5,15 +5,15 @@ import {readJson} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {selectRoleHolders} from '#services/accounts'
 import {overseerRoles} from '#services/alerts'
-import {buildSigningPolicyForOffices} from '#services/approvals'
 import {
+  buildSigningPolicyForOffices,
   type DocumentInterestedParties,
   isSamePerson,
   type PersonIdentity,
   type SignerCheckContext,
   type SigningPolicy,
   signerWidget,
-} from '#services/from-paper'
+} from '#services/signatures'
 import type {Ctx} from '#web'
 import {isBarredFromDocket} from '../docket/concern.ts'
 import {docketById, docketStepById, listDocketStepRows, loadDossier} from '../docket/docket.store.ts'

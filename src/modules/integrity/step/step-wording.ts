@@ -1,7 +1,7 @@
 // The editable wording of a docket step's document, and of the covering memorandum with which an order is submitted.
 
-import {type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
-import {buildBodyFromStandardWording, type Wording} from '#services/documents'
+import {headingBlock, textBlock} from '#services/approvals'
+import {buildBodyFromStandardWording, type DocumentBlock, type Wording} from '#services/documents'
 import {cleanText} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketStepTable} from '../docket/tables.ts'

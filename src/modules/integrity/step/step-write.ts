@@ -2,9 +2,10 @@
 
 import {type Deps, recordKinds, type Tx} from '#core'
 import {invalid} from '#lib'
-import {loadLetterhead, loadOfficeNames} from '#services/approvals'
+import {loadLetterhead} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {attachUploads} from '#services/files'
+import {loadOfficeNames} from '#services/signatures'
 import type {Upload} from '#web'
 import type {DocketStepName} from '../docket/details.ts'
 import {docketSteps} from '../docket/docket.store.ts'

@@ -9,8 +9,9 @@ import {
   loadBodyWithCustomWording,
   type SignedOriginalScanInput,
 } from '#services/documents'
-import {buildSignerCheckContext, logBackdatedActionForAuditors, recordActionDoneOnPaper} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/late-entries'
 import {releaseExternalDocumentNumber} from '#services/registers'
+import {buildSignerCheckContext, recordSignature} from '#services/signatures'
 import type {RequestState, Upload} from '#web'
 import {docketSteps, listDocketStepRows} from '../docket/docket.store.ts'
 import {buildDocketRecordReference, disciplineDocumentType, docketStepSubject} from '../docket/docket.ts'
@@ -115,7 +116,7 @@ export async function recordOrSubmitDocketStep(tx: Tx, deps: Deps, taken: TakeSt
   if (isDocketOrderStep(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
   const record = {subjectId: id, unitId: dossier.docket.unitId}
   if (fromPaper)
-    await recordActionDoneOnPaper(tx, deps, 'docket-step', record, mark, {
+    await recordSignature(tx, deps, 'docket-step', record, mark, {
       power: await loadStepSigningPolicy(buildSignerCheckContext(tx, deps), kind, at, id),
     })
   else if (!kind.takenFrom?.(at)) await logBackdatedActionForAuditors(tx, deps, 'docket-step', record, step.onDay)

@@ -2,8 +2,7 @@
 // its effects.
 import type {Ability, Deps, Reader, Tx} from '#core'
 import {type AssertSchemaAccepts, createImmutableJsonReader, type Message, type Problem} from '#lib'
-import type {DocumentBody} from '#services/approvals'
-import type {Wording} from '#services/documents'
+import type {DocumentBody, Wording} from '#services/documents'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import type {DocketAction} from '../docket/access.store.ts'

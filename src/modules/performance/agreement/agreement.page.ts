@@ -1,8 +1,8 @@
 import {can, type Translate} from '#core'
 import type {Problem} from '#lib'
 import {decisionPath, decisionStateBadge, type PartySignature} from '#services/approvals'
-import {type PaperRecordTable, parseScanIds} from '#services/from-paper'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
+import {type DatedSignature, parseScanIds} from '#services/signatures'
 import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import type {ApprovalRequestWithAccess} from '../approval-requests.store.ts'
 import type {CascadeDeviation} from '../cascade/negotiation.ts'
@@ -46,7 +46,7 @@ import {
   getEditionBeforeChange,
 } from './change.ts'
 
-type SignatureData = {row: AgreementTable; changes: readonly AgreementChangeTable[]; marks: readonly PaperRecordTable[]}
+type SignatureData = {row: AgreementTable; changes: readonly AgreementChangeTable[]; marks: readonly DatedSignature[]}
 
 /**
  * Builds the menu entries for correcting the signatures of a party outside the province, such as the ministry. An
@@ -83,7 +83,7 @@ export type AgreementPageData = {
   sides: readonly PartySignature[]
   papers: readonly ApprovalRequestWithAccess[]
   files: {id: string}[]
-  marks: readonly PaperRecordTable[]
+  marks: readonly DatedSignature[]
   panels: Panel[]
   history: RecordTimeline
 }

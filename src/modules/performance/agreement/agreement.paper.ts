@@ -8,13 +8,12 @@ import {
   type ApprovalRequest,
   codedFact,
   createSubmittedNameLookup,
-  type DocumentBlock,
   documentCell,
   type FactRow,
   freezeShippedWording,
   numericCell,
 } from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentBlock} from '#services/documents'
 import {formatDay} from '#thai'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {describeCascadeDeviation} from '../cascade/negotiation.ts'

@@ -3,9 +3,9 @@ import {forbidden, idPattern, notFound, once, pluckIds} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {listPartySignatures} from '#services/approvals'
 import {listFileViews} from '#services/files'
-import {listPaperEntries} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
+import {listPaperEntries} from '#services/signatures'
 import {fiscalYearOf} from '#thai'
 import {
   buildUnfinishedWorkLinks,

@@ -4,12 +4,13 @@ import {conflict, invalid, orNotFound} from '#lib'
 import {correctPriorPaperApproval, submitForApproval, withdrawPriorPaperApproval} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
-  type PaperActionHandler,
-  type PaperRecordTable,
-  recordActionDoneOnPaper,
+  type DatedSignature,
+  recordSignature,
   type ScannedPaper,
+  type SignatureHandler,
+  type SigningCapacity,
   withdrawSignatures,
-} from '#services/from-paper'
+} from '#services/signatures'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
@@ -38,6 +39,7 @@ import {recordExternalPartySignature, validateAgreementComplete} from './signing
  */
 type SignedChange = ScannedPaper & {
   signer: string
+  signerCapacity?: SigningCapacity | null
   signerPost: string | null
   makerName: string | null
   makerSignedOn: Day | null
@@ -100,11 +102,11 @@ export async function recordAgreementChangeFromPaper(
   ]
   if (problems.length > 0) throw invalid(problems)
   const field = input.makerName ? 'makerName' : 'makerSignedOn'
-  await recordResponsiblePartyPaperSignature(tx, deps, row, maker.doneOn, field, {
+  const signatureId = await recordResponsiblePartyPaperSignature(tx, deps, row, maker.doneOn, field, {
     partId: change.id,
     name: input.makerName,
   })
-  await recordActionDoneOnPaper(
+  const receiver = await recordSignature(
     tx,
     deps,
     agreementChangeOnPaperKey,
@@ -114,19 +116,20 @@ export async function recordAgreementChangeFromPaper(
   const proposed = await agreementChanges.update(tx, change, {state: 'proposed', makerSignedOn: maker.doneOn})
   await agreements.change(tx, row, {}, 'change-proposed', proposed)
   const route = await chooseAgreementSigningRoute(deps, tx.db, row)
-  const earlier = hasExternalReceivingParty(row) ? maker : {...input, firstSide: maker}
+  const firstSide = {...maker, signatureId}
+  const earlier = hasExternalReceivingParty(row) ? firstSide : {...receiver, firstSide}
   await submitForApproval(tx, deps, {matter: agreementDocumentType, subjectId: id, route, note: null, earlier})
   if (!hasExternalReceivingParty(row)) return
   const {version} = await agreements.locked(tx, id, null)
   await recordExternalPartySignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
 }
 
-async function lockChange(tx: Tx, {subjectId, partId}: PaperRecordTable) {
+async function lockChange(tx: Tx, {subjectId, partId}: DatedSignature) {
   const row = await agreements.locked(tx, subjectId, null)
   return {row, change: orNotFound((await listAgreementChanges(tx.db, row.id)).find(({id}) => id === partId))}
 }
 
-export const agreementChangeOnPaperHandler: PaperActionHandler = {
+export const agreementChangeOnPaperHandler: SignatureHandler = {
   label: 'agreement.changeFromPaper.act',
   subject: agreementSubject,
   async power(typing, on) {

@@ -12,11 +12,12 @@ import {
 import {archiveIssuedDocument} from '#services/documents'
 import {
   listPaperEntries,
-  type PaperActionHandler,
-  recordActionDoneOnPaper,
+  recordSignature,
   type ScannedPaper,
+  type SignatureHandler,
+  type SigningCapacity,
   withdrawSignatures,
-} from '#services/from-paper'
+} from '#services/signatures'
 import type {Day} from '#thai'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
@@ -44,6 +45,7 @@ import {recordExternalPartySignature, validateAgreementComplete} from './signing
  */
 type SignedAgreementInput = ScannedPaper & {
   signer: string
+  signerCapacity?: SigningCapacity | null
   signerPost: string | null
   /** Who signed for the governor as the responsible party. The default is the party that the agreement names. */
   makerName?: string | null
@@ -85,9 +87,9 @@ export async function recordSignedAgreement(
   const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
   await validateTermsAndRescore(tx, {...row, receiverName: input.signer})
-  await recordActionDoneOnPaper(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
+  const receiver = await recordSignature(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
   const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: input.makerName ?? row.makerName}
-  await recordResponsiblePartyPaperSignature(tx, deps, row, maker.doneOn, 'makerSignedOn', {
+  const signatureId = await recordResponsiblePartyPaperSignature(tx, deps, row, maker.doneOn, 'makerSignedOn', {
     name: input.makerName ?? null,
   })
   const problems = await createAgreementPartyFinder(deps, tx.db).problems(row, {
@@ -98,14 +100,15 @@ export async function recordSignedAgreement(
   const receiverName = row.receiverName || input.signer
   await agreements.change(tx, row, {state: 'proposed', makerSignedOn: maker.doneOn, receiverName}, 'proposed')
   const route = await chooseAgreementSigningRoute(deps, tx.db, row)
-  const earlier = hasExternalReceivingParty(row) ? maker : {...input, firstSide: maker}
+  const firstSide = {...maker, signatureId}
+  const earlier = hasExternalReceivingParty(row) ? firstSide : {...receiver, firstSide}
   await submitForApproval(tx, deps, {matter: agreementDocumentType, subjectId: id, route, note: null, earlier})
   if (!hasExternalReceivingParty(row)) return
   const {version} = await agreements.locked(tx, id, null)
   await recordExternalPartySignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
 }
 
-export const canManageAgreementPaperRecord: NonNullable<PaperActionHandler['mayKeep']> = async (
+export const canManageAgreementPaperRecord: NonNullable<SignatureHandler['mayKeep']> = async (
   db,
   ability,
   {subjectId},
@@ -114,7 +117,7 @@ export const canManageAgreementPaperRecord: NonNullable<PaperActionHandler['mayK
   return row !== undefined && can(ability, 'propose', 'Agreement', row)
 }
 
-export const agreementOnPaperHandler: PaperActionHandler = {
+export const agreementOnPaperHandler: SignatureHandler = {
   label: 'agreement.fromPaper.act',
   subject: agreementSubject,
   power: loadAgreementCountersigningPolicy,

@@ -11,13 +11,8 @@ import {
   loadUnitDirectoryOnDate,
   type UnitDirectory,
 } from '#modules/personnel'
-import {
-  type ApprovalRouteTemplate,
-  buildSignatureBlockLines,
-  formatOfficePosition,
-  listEligibleSigners,
-  loadOfficeNames,
-} from '#services/approvals'
+import {type ApprovalRouteTemplate, listStepSigners} from '#services/approvals'
+import {buildSignatureBlockLines, formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
@@ -45,7 +40,7 @@ export const getAgreementPartyLookupDate = (year: number, today: Day): Day =>
   fiscalYearStart(year) > today ? fiscalYearStart(year) : today
 
 const listSignatories = (deps: Deps, db: Reader, unitId: string, office: Office, day: Day) =>
-  listEligibleSigners(deps, db, {office, unitId, matter: agreementDocumentType, amount: null, proposedBy: null}, day)
+  listStepSigners(deps, db, {office, unitId, matter: agreementDocumentType, amount: null, proposedBy: null}, day)
 
 /**
  * Returns the roles that can sign a performance agreement for one of its two parties. The list is empty if that party

@@ -3,24 +3,21 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
 import {listOfficialIdsAndNames} from '#modules/personnel'
-import {
-  buildSigningPolicyForOffices,
-  createApprovalSigningPolicyLoader,
-  type SignerCorrection,
-} from '#services/approvals'
+import {createApprovalSigningPolicyLoader, type SignerCorrection} from '#services/approvals'
 import {archiveIssuedDocument, listDocumentEditions} from '#services/documents'
 import {
   buildSignerCheckContext,
+  buildSigningPolicyForOffices,
   type DocumentInterestedParties,
   identifySigner,
   listPaperEntries,
   type PaperEntryTarget,
   type PersonIdentity,
-  recordSignatureWithoutPageNotice,
+  recordSignature,
   type SignerCheckContext,
   type SigningPolicy,
   withdrawSignatures,
-} from '#services/from-paper'
+} from '#services/signatures'
 import type {Day} from '#thai'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
@@ -93,6 +90,7 @@ export async function loadResponsiblePartySigningPolicy(
 /**
  * Validates and records the responsible party's signature on paper. `name` is the signer, if that is not the party
  * that the agreement names. `partId` is the ID of the change that was signed.
+ * @returns the signature's ID
  * @throws Refusal invalid on `field`.
  */
 export async function recordResponsiblePartyPaperSignature(
@@ -102,7 +100,7 @@ export async function recordResponsiblePartyPaperSignature(
   doneOn: Day,
   field: string,
   {partId, name: signer}: {partId?: string; name?: string | null} = {},
-): Promise<void> {
+): Promise<string> {
   const typing = buildSignerCheckContext(tx, deps)
   const on = {subjectId: row.id, unitId: row.unitId, ...(partId && {partId})}
   const name = signer ?? (await loadAgreementWithMakers(typing, row.id)).makers[0]?.name ?? row.makerName
@@ -110,14 +108,8 @@ export async function recordResponsiblePartyPaperSignature(
   const {holder, problem} = await identifySigner(typing, power, name, doneOn)
   const key = partId ? 'agreement.changeFromPaper.makerPowerless' : 'agreement.fromPaper.makerPowerless'
   if (problem) throw invalidField(field, key, {name, day: doneOn})
-  await recordSignatureWithoutPageNotice(
-    tx,
-    deps,
-    'agreement-made',
-    on,
-    {doneOn, signer: name, paperNumber: null},
-    {power, holder},
-  )
+  const paper = {doneOn, signer: name, paperNumber: null}
+  return (await recordSignature(tx, deps, 'agreement-made', on, paper, {power, holder})).signatureId
 }
 
 type ReceiverSignature = {receiverName: string; signedOn: Day}
@@ -137,7 +129,7 @@ export async function recordReceivingPartyPaperSignature(
   const on = {subjectId: row.id, unitId: row.unitId, partId}
   const paper = {doneOn: input.signedOn, signer: input.receiverName, paperNumber: null}
   await withdrawSignatures(tx, on)
-  await recordSignatureWithoutPageNotice(tx, deps, 'agreement-signed', on, paper, {field: 'receiverName'})
+  await recordSignature(tx, deps, 'agreement-signed', on, paper, {field: 'receiverName'})
 }
 
 type Signature = {receiverName: string | null; signedOn: Day; reason: string}

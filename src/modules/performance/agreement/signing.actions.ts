@@ -9,7 +9,7 @@ import {
   listRecordDecisions,
   submitForApproval,
 } from '#services/approvals'
-import {listPaperEntries} from '#services/from-paper'
+import {listPaperEntries} from '#services/signatures'
 import type {Day} from '#thai'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import {assertResultTypesUnchanged} from '../indicator/indicator.actions.ts'

@@ -13,7 +13,7 @@ import {
 } from '#services/approvals'
 import {buildDraftLinksNotice} from '#services/documents'
 import {storeFile} from '#services/files'
-import {createSignerSuggestions} from '#services/from-paper'
+import {createSignerWidgets} from '#services/signatures'
 import type {Day} from '#thai'
 import {type Ctx, correctionForm, correctionReason, createChildEntryLoader, field, formGroup, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -138,7 +138,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     },
     adapt: (row) => (hasExternalReceivingParty(row) ? {} : {makerName: null}),
     async widgets(row, t, ctx) {
-      const {signer} = await createSignerSuggestions(deps, 'agreement-signed')(row, t, ctx)
+      const {signer} = await createSignerWidgets(deps, 'agreement-signed')(row, t, ctx)
       return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
     },
     async values(row) {
@@ -169,7 +169,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     },
     adapt: ({officialId}) => (officialId === null ? {} : {makerName: null}),
     async widgets(row, t, ctx) {
-      const {signer} = await createSignerSuggestions(deps, agreementChangeOnPaperKey)(row, t, ctx)
+      const {signer} = await createSignerWidgets(deps, agreementChangeOnPaperKey)(row, t, ctx)
       return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
     },
     values: ({makerName}) => ({makerName}),

@@ -1,7 +1,8 @@
 // Builds the text with which an amended year-end score sheet, and its notices to agencies, refer to the previously
 // approved scores.
 import type {Reader} from '#core'
-import {appendAmendmentNumberToTitle, type DocumentBody, toDocumentBlocks} from '#services/approvals'
+import {appendAmendmentNumberToTitle, toDocumentBlocks} from '#services/approvals'
+import type {DocumentBody} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {listResultNoticeSnapshots} from './closing.store.ts'

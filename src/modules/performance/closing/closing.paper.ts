@@ -5,8 +5,8 @@ import {
   buildYearlyApprovalHooks,
   buildYearlyAuthorGuard,
   readApprovingSignature,
-  toDocumentView,
 } from '#services/approvals'
+import {toDocumentView} from '#services/documents'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {yearlyClosing} from './closing.actions.ts'

@@ -4,17 +4,17 @@ import {type Caller, can, type Deps, type NewRow, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import type {ParsedTable} from '#lib/tables'
 import {isOwnPersonnelFile, listOfficialIdsAndNames} from '#modules/personnel'
+import type {ImportHandler, ImportParameters} from '#services/imports'
+import {listDisabledModules} from '#services/settings'
 import {
   buildSignerCheckContext,
   isSamePerson,
-  type PaperActionHandler,
   type PaperEntryTarget,
-  recordActionDoneOnPaper,
+  recordSignature,
   type ScannedPaper,
+  type SignatureHandler,
   type SignerCheckContext,
-} from '#services/from-paper'
-import type {ImportHandler, ImportParameters} from '#services/imports'
-import {listDisabledModules} from '#services/settings'
+} from '#services/signatures'
 import type {Day} from '#thai'
 import {deleteAppraisalReviews, listAppraisalSegments} from '../appraisal/appraisal.store.ts'
 import {appraisalResultSubject, isImportedAppraisal} from '../appraisal/appraisal.ts'
@@ -231,7 +231,7 @@ async function recordResults(
   const paper = {...input, doneOn: input.doneOn ?? tx.today}
   assertAfterEnd(round, paper.doneOn)
   const on = {subjectId: round.id, unitId: round.unitId}
-  await recordActionDoneOnPaper(tx, deps, 'appraisal-scores', on, paper, {
+  await recordSignature(tx, deps, 'appraisal-scores', on, paper, {
     power: await loadScoresSigningPolicy(buildSignerCheckContext(tx, deps), on, taken),
   })
   const sharesByOfficial = Map.groupBy(shares, ({officialId}) => officialId)
@@ -298,7 +298,7 @@ export async function withdrawImportedScore(tx: Tx, {id, roundId}: {id: string; 
   await syncAppraisalRoundState(tx, round, 'scores-corrected')
 }
 
-export const appraisalScoresOnPaperHandler: PaperActionHandler = {
+export const appraisalScoresOnPaperHandler: SignatureHandler = {
   label: 'paperScores.act',
   subject: roundSubject,
   power: async (typing, on) =>

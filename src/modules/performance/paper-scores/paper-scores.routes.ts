@@ -3,7 +3,6 @@
 import {assertVersionUnchanged, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {decodeRowPosition, type ParsedTable} from '#lib/tables'
-import {commonPaperRecordFields, createSignerSuggestions} from '#services/from-paper'
 import {
   addRowNote,
   buildImportFormOptions,
@@ -15,6 +14,7 @@ import {
   sendExampleWorkbook,
   tableUploadField,
 } from '#services/imports'
+import {commonPaperRecordFields, createSignerWidgets} from '#services/signatures'
 import {fullName} from '#thai'
 import {type Ctx, createRecordByIdLoader, field, formGroup, idParam, type Routes, translatorFor} from '#web'
 import {buildAppraisalCrumbs} from '../appraisal/appraisal.page.ts'
@@ -98,10 +98,10 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
         optional: true,
         usualWithin: 330,
       }),
-      signer: field.text(200, {label: 'paperRecord.field.signer', optional: true}),
+      signer: field.choiceOrText(200, {label: 'paperRecord.field.signer', optional: true}),
     },
     async widgets(row, t, ctx) {
-      const {signer} = await createSignerSuggestions(deps, 'appraisal-scores')(row, t, ctx)
+      const {signer} = await createSignerWidgets(deps, 'appraisal-scores')(row, t, ctx)
       // No signer is preselected, because a list of scores need not be signed.
       return {signer: {...signer, initial: undefined}}
     },

@@ -49,7 +49,7 @@ export async function loadPeriodReportAndResults(
  */
 export async function findAgreementPaperSigner(db: Reader, agreementId: string, partId: string, side?: 'maker') {
   const entry = await db
-    .selectFrom('paperRecord')
+    .selectFrom('signature')
     .select('signer')
     .where('subjectId', '=', agreementId)
     .where('partId', '=', partId)

@@ -3,8 +3,7 @@
 
 import type {Deps, Reader} from '#core'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {listDocumentSigners} from '#services/approvals'
-import {type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
+import {type DocumentTemplate, loadDocumentSigning, unarchivedDocumentsQuery} from '#services/documents'
 import {agreementPath} from '../agreement/agreement.ts'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {listUnitHeadRoles} from '../agreement/parties.ts'
@@ -57,7 +56,7 @@ async function findReportSigner(
   if (onPaper || officialId) return {name: onPaper ?? makerName}
   const heads = listUnitHeadRoles(await loadUnitDirectoryOnDate(db), unitId)
   const [office = 'governor', ...others] = level === 'province' ? [] : heads
-  const signers = await listDocumentSigners(deps, db, {
+  const {signers} = await loadDocumentSigning(deps, db, {
     offices: [office, ...others],
     unitId,
     matter: 'performance-documents',

@@ -3,11 +3,11 @@ import {conflict, invalid, invalidField, notFound, orNotFound} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {
   hasInterestInDocument,
-  type PaperActionHandler,
-  recordActionDoneOnPaper,
+  recordSignature,
   type ScannedPaper,
+  type SignatureHandler,
   withdrawPaperEntries,
-} from '#services/from-paper'
+} from '#services/signatures'
 import type {Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {agreementById, agreements} from '../agreement/agreement.store.ts'
@@ -153,7 +153,7 @@ export async function recordAgreementReportFromLetter(
   assertAfterEnd(report, doneOn)
   await saveAgreementReportText(tx, id, period, {achievements, obstacles, plans, version})
   const on = {subjectId: id, unitId: agreement.unitId, partId: report.id}
-  await recordActionDoneOnPaper(tx, deps, 'agreement-reported', on, input)
+  await recordSignature(tx, deps, 'agreement-reported', on, input)
   await submitAgreementReport(tx, deps, id, period, version + 1, doneOn)
 }
 
@@ -161,7 +161,7 @@ export async function recordAgreementReportFromLetter(
  * The handlers for a report recorded from a letter. There is no `withdraw` handler, because the record is withdrawn by
  * reopening the report.
  */
-export const agreementReportOnPaperHandler: PaperActionHandler = {
+export const agreementReportOnPaperHandler: SignatureHandler = {
   label: 'agreement.report.letter.act',
   subject: agreementSubject,
   // Flag a conflict of interest if the user enters the paper report on their own agreement, because the date that they
@@ -170,6 +170,7 @@ export const agreementReportOnPaperHandler: PaperActionHandler = {
     const power = await loadResponsiblePartySigningPolicy(typing, on)
     return {
       ...power,
+      isFromAgency: true,
       isOwnMatter: hasInterestInDocument(typing.actor, await loadAgreementConflictsOfInterest(typing, on.subjectId)),
     }
   },

@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
-import {commonPaperRecordFields, createSignerSuggestions} from '#services/from-paper'
+import {commonPaperRecordFields, createSignerWidgets} from '#services/signatures'
 import {
   type Ctx,
   type FormState,
@@ -126,7 +126,7 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
     path: `${reportRoutePattern}/from-paper`,
     load: reportTo('reopen'),
     fields: {...commonPaperRecordFields, ...agreementReportFields},
-    widgets: ({agreement}, t, ctx) => createSignerSuggestions(deps, 'agreement-reported')(agreement, t, ctx),
+    widgets: ({agreement}, t, ctx) => createSignerWidgets(deps, 'agreement-reported')(agreement, t, ctx),
     values: ({report}) => report,
     version: ({report}) => report.version,
     run: (tx, {agreement, report}, input, {version}) =>

@@ -3,22 +3,20 @@
 import {notFound} from '#lib'
 import {
   findExpectedSigner,
-  formatOfficePosition,
-  formatSignerNameLine,
   listDecisionSteps,
   listRecordDecisions,
   loadApprovalKinds,
   loadLetterhead,
-  loadOfficeNames,
   parseDecisionContent,
-  toDocumentView,
 } from '#services/approvals'
 import {
   type DocumentAuthorGuard,
   type DocumentTemplate,
   readSignatureLines,
+  toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
+import {formatOfficePosition, formatSignerNameLine, loadOfficeNames} from '#services/signatures'
 import {appraisalRounds, roundById} from './round.store.ts'
 import {appraisalRoundApprovalKindName, roundPath, roundSubject, toAppraisalRoundRecordRef} from './round.ts'
 

@@ -2,7 +2,7 @@
 // HR released the results in Mukda.
 import {assertVersionUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {listPaperEntries, paperEntryPath} from '#services/from-paper'
+import {listPaperEntries, signaturePath} from '#services/signatures'
 import type {Day} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {findEarliestEventDateAfterRelease, updateAppraisalReleaseDates} from './release-date.store.ts'
@@ -29,7 +29,7 @@ export async function findImportedScoresCorrectionPath(
 ): Promise<string | null> {
   const entries = await listPaperEntries(db, {subject: roundSubject, id})
   const entry = entries.find(({act, doneOn}) => act === 'appraisal-scores' && doneOn === toldOn)
-  return entry ? `${paperEntryPath(entry.id)}/correction` : null
+  return entry ? `${signaturePath(entry.id)}/correction` : null
 }
 
 type Correction = ReasonOnlyInput & {toldOn: Day; version: number}

@@ -3,21 +3,23 @@ import {conflict, invalidField, notFound} from '#lib'
 import {
   type ApprovalResult,
   type ApprovalSubmissionInput,
-  buildSigningPolicyForOffices,
   correctPriorPaperApproval,
+  findExpectedSignerName,
   submitForApproval,
   withdrawPriorPaperApproval,
 } from '#services/approvals'
 import {archiveIssuedDocument, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
-import {
-  type PaperActionHandler,
-  type PaperEntryTarget,
-  recordActionDoneOnPaper,
-  type ScannedPaper,
-  type SignerCheckContext,
-} from '#services/from-paper'
 import {announcementRegisterCode, validateEnteredDocumentNumber} from '#services/registers'
 import {readSetting} from '#services/settings'
+import {
+  buildSigningPolicyForOffices,
+  type PaperEntryTarget,
+  recordSignature,
+  type ScannedPaper,
+  type SignatureHandler,
+  type SignerCheckContext,
+  type SigningCapacity,
+} from '#services/signatures'
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {AppraisalRoundState, AppraisalRoundTable} from '../appraisal/tables.ts'
 import {hundredPercentWeight} from '../decimal.ts'
@@ -240,6 +242,7 @@ export const mayEditRound = (ability: Tx['ability'], round: Pick<AppraisalRoundT
 type SignedAnnouncementInput = ScannedPaper & {
   paperNumber: string
   signer: string
+  signerCapacity?: SigningCapacity | null
   signerPost: string | null
   version: number
 }
@@ -257,7 +260,7 @@ export async function recordRoundAnnouncementFromPaper(
   const round = await lockEditableAppraisalRound(tx, id, 'draft')
   assertVersionUnchanged(round, input.version)
   const {doneOn, paperNumber} = input
-  await recordActionDoneOnPaper(tx, deps, 'appraisal-announced', {subjectId: id, unitId: round.unitId}, input)
+  const earlier = await recordSignature(tx, deps, 'appraisal-announced', {subjectId: id, unitId: round.unitId}, input)
   await assertValidAnnouncementNumber(tx, round, 'paperNumber', {text: paperNumber, on: doneOn})
   await appraisalRounds.change(tx, round, {state: 'proposed'}, 'proposed')
   const route = (await roundById(tx.db, id))?.unitKind === 'province' ? 'governor' : 'unit-head'
@@ -266,18 +269,14 @@ export async function recordRoundAnnouncementFromPaper(
     subjectId: id,
     route,
     note: null,
-    earlier: input,
+    earlier,
   })
   const announced = {state: 'announced', announcedOn: doneOn, announcementNumber: paperNumber} as const
   await appraisalRounds.change(tx, await appraisalRounds.locked(tx, id, null), announced, 'announced')
   await archiveIssuedDocument(tx, deps, roundAnnouncementTemplate, id, {on: doneOn})
 }
 
-export const canManageRoundPaperRecord: NonNullable<PaperActionHandler['mayKeep']> = async (
-  db,
-  ability,
-  {subjectId},
-) => {
+export const canManageRoundPaperRecord: NonNullable<SignatureHandler['mayKeep']> = async (db, ability, {subjectId}) => {
   const round = await roundById(db, subjectId)
   return round !== undefined && mayEditRound(ability, round)
 }
@@ -293,15 +292,18 @@ export async function loadRoundSigningPolicy(
 ) {
   const heads =
     (await roundById(typing.db, subjectId))?.unitKind === 'province' ? [] : (['unit-head', 'head-of-office'] as const)
-  return buildSigningPolicyForOffices(typing, {
-    offices: [...heads, 'governor', ...others],
-    subjectId,
+  const query = {
+    offices: [...heads, 'governor', ...others] satisfies Office[],
     unitId,
     matter: appraisalRoundApprovalKindName,
-  })
+  }
+  return {
+    ...buildSigningPolicyForOffices(typing, query),
+    findExpectedName: (day: Day) => findExpectedSignerName(typing, {...query, subjectId, day}),
+  }
 }
 
-export const roundAnnouncementOnPaperHandler: PaperActionHandler = {
+export const roundAnnouncementOnPaperHandler: SignatureHandler = {
   label: 'appraisalRound.fromPaper.act',
   subject: roundSubject,
   power: loadRoundSigningPolicy,

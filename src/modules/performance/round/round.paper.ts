@@ -7,12 +7,16 @@ import {
   type ApprovalRequest,
   codedFact,
   createSubmittedNameLookup,
-  type DocumentBlock,
   documentCell,
   numericCell,
   type RequestFacts,
 } from '#services/approvals'
-import {buildBodyFromStandardWording, type PlaceholderValue, replaceArchivedSignature} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type DocumentBlock,
+  type PlaceholderValue,
+  replaceArchivedSignature,
+} from '#services/documents'
 import {formatDay} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'

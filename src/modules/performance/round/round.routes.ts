@@ -10,10 +10,10 @@ import {
 } from '#services/approvals'
 import {showDestroyedRecord} from '#services/disposal'
 import {buildDraftLinksNotice, showIssuedDocument, signedOriginalFields, signerNote} from '#services/documents'
-import {createSignerSuggestions} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {isBuiltInTextVerified} from '#services/settings'
+import {createSignerWidgets} from '#services/signatures'
 import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
@@ -181,7 +181,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
       ...paperApprovalFields,
       paperNumber: field.text(100, {label: 'appraisalRound.field.announcementNumber', width: 'medium'}),
     },
-    widgets: createSignerSuggestions(deps, 'appraisal-announced'),
+    widgets: createSignerWidgets(deps, 'appraisal-announced'),
     version: (round) => round.version,
     questions: (round, {paperNumber, doneOn}) =>
       listAnnouncementNumberConfirmations(deps.db, round, paperNumber, doneOn),

@@ -1,6 +1,6 @@
 import {type Ability, can, entity, type Reader, runQueryWithCache, translator, visible} from '#core'
 import {fiscalYearEndSql, unitNameOn} from '#modules/personnel'
-import {listPaperEntries, parseScanIds} from '#services/from-paper'
+import {listPaperEntries, parseScanIds} from '#services/signatures'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
 import {formatAppraisalRoundName, parseRatingBands, parseRoundCompetencies, roundPath, roundSubject} from './round.ts'

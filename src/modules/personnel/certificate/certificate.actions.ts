@@ -123,7 +123,7 @@ export async function answerCertificateRequest(
   const signer = signers.find((each) => each.id === signerId)
   if (!signer) {
     const names = signers.map(({name, lines}) => name ?? lines.at(-1)).join(', ')
-    throw invalidField('signer', 'original.problem.noAuthority', {names})
+    throw invalidField('signer', 'paperRecord.signer.noAuthority', {names})
   }
   const {text, indents} = await buildCertificateContent(tx.db, row, request)
   const payload = {text, indents, ...(await buildCertificateHeadAndSignature(tx.db, row, signer, on))}
@@ -148,7 +148,7 @@ export async function answerCertificateRequest(
     deps,
     certificateTemplate(),
     {subjectId: id, record, on},
-    {signerId, scan, signerChanges},
+    {signer: signerId, scan, signerChanges},
   )
   return outcome
 }

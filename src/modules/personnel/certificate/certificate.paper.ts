@@ -2,12 +2,12 @@
 
 import {can, type Deps, type Reader} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {loadDocumentSigning} from '#services/approvals'
 import {
   type DocumentSigner,
   type DocumentSigning,
   type DocumentTemplate,
   loadBodyWithCustomWording,
+  loadDocumentSigning,
   pickDocumentSigner,
 } from '#services/documents'
 import {formatDocumentNumber} from '#services/registers'

@@ -129,7 +129,8 @@ const uncleared: SilentReference[] = [
   // An approval request stores JSON snapshots of names and facts, whose keys can be officials' IDs.
   {table: 'decision', column: 'names', inText: true},
   {table: 'decision', column: 'facts', inText: true},
-  {table: 'paperRecord', column: 'subjectId'},
+  {table: 'signature', column: 'subjectId'},
+  {table: 'lateEntry', column: 'subjectId'},
   {table: 'appraisalShare'},
   {table: 'keyedLine'},
   {table: 'succession'},

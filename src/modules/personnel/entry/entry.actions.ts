@@ -1,7 +1,7 @@
 import {type Alert, can, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, orNotFound} from '#lib'
 import {listOversightOfficerAccounts} from '#services/accounts'
-import {isSamePerson} from '#services/from-paper'
+import {isSamePerson} from '#services/signatures'
 import {type Day, fullName} from '#thai'
 import type {Upload} from '#web'
 import {renameOfficial} from '../official/official.actions.ts'

@@ -3,18 +3,10 @@
 
 import {type Deps, type Translate, translator} from '#core'
 import {type Message, readJson} from '#lib'
-import {
-  buildMemorandumModel,
-  type DocumentBlock,
-  documentCell,
-  formatOfficePosition,
-  headingBlock,
-  loadLetterhead,
-  loadOfficeNames,
-  textBlock,
-} from '#services/approvals'
-import {loadBodyWithCustomWording} from '#services/documents'
+import {buildMemorandumModel, documentCell, headingBlock, loadLetterhead, textBlock} from '#services/approvals'
+import {type DocumentBlock, loadBodyWithCustomWording} from '#services/documents'
 import {readUnitStatus, type TransferNotInEffectReason} from '#services/handover'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {addDays, type Day, formatDay} from '#thai'
 import {callout, type FormModel, rowField} from '#web'
 import {getUnitHeadApproverPosition} from '../leave/approver.ts'

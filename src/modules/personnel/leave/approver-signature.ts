@@ -1,13 +1,13 @@
 // Decides who may have signed a paper leave form, and records the signature.
 import type {Deps, Tx} from '#core'
-import {buildSigningPolicyForOffices} from '#services/approvals'
 import {
   buildSignerCheckContext,
+  buildSigningPolicyForOffices,
   identifySigner,
-  recordSignatureWithoutPageNotice,
+  recordSignature,
   type SignerCheckContext,
   type SigningPolicy,
-} from '#services/from-paper'
+} from '#services/signatures'
 import type {Day} from '#thai'
 import {listOfficialIdsAndNames} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
@@ -103,5 +103,5 @@ export async function recordApproverSignature(
   // the original request.
   const on = {subjectId: leave.id, unitId: leave.unitId, partId: leave.cancelFrom ? leave.id : null}
   const paper = {doneOn: leave.decidedOn ?? tx.today, signer: leave.decidedByName, paperNumber: null}
-  await recordSignatureWithoutPageNotice(tx, deps, 'leave-decided', on, paper, {power, field})
+  await recordSignature(tx, deps, 'leave-decided', on, paper, {power, field})
 }

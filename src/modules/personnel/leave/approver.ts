@@ -2,7 +2,7 @@
 
 import {cached, type Office, type Reader} from '#core'
 import {selectRoleHolders} from '#services/accounts'
-import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import type {Day} from '#thai'
 import {listOfficeHoldersFromRegister} from '../office-holders.store.ts'
 import {type DirectoryUnit, loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'

@@ -3,8 +3,7 @@
 
 import type {Deps, Reader} from '#core'
 import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
-import {listDocumentSigners} from '#services/approvals'
-import type {DocumentSigner} from '#services/documents'
+import {type DocumentSigner, loadDocumentSigning} from '#services/documents'
 import {bangkokDay, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {getUnitHeadApproverPosition, loadLeaveApproverTitle} from './approver.ts'
@@ -58,7 +57,7 @@ export async function loadLeaveSigning(deps: FormDeps, person: OfficialLeaveProf
     findLeaveApprovingUnit({approver, unitId: findUnitAtLeaveDecision(person, decidedOn)}, directory) ?? '',
   )
   if (!unit) return null
-  const signers = await listDocumentSigners(deps, deps.db, {
+  const {signers} = await loadDocumentSigning(deps, deps.db, {
     offices: [getUnitHeadApproverPosition(unit)],
     unitId: unit.id,
     matter: 'leave',
@@ -87,7 +86,7 @@ async function deciderPost(deps: FormDeps, unitId: string, {approver, decidedOn:
   const unit = directory.get(findLeaveApprovingUnit({approver, unitId}, directory) ?? '')
   if (!unit || !day || !decidedByName) return []
   const offices = [getUnitHeadApproverPosition(unit), 'deputy-governor', 'governor'] as const
-  const signers = await listDocumentSigners(deps, deps.db, {offices, unitId: unit.id, matter: 'leave', day})
+  const {signers} = await loadDocumentSigning(deps, deps.db, {offices, unitId: unit.id, matter: 'leave', day})
   return signers.find(({name}) => isSameName(name ?? '', decidedByName))?.lines.slice(1) ?? []
 }
 

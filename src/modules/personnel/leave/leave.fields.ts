@@ -63,7 +63,7 @@ export const toLeavePayColumns = ({kind, isFullyPaid = null}: LeavePayInput & {k
 
 export const leaveSignatureFields = {
   decidedOn: field.actDay(),
-  decidedByName: field.text(200, {help: true}),
+  decidedByName: field.choiceOrText(200, {help: true}),
   signedAs: field.select(leaveSignerCapacities, 'leave.signedAs', {help: true, optional: true}),
 }
 

@@ -2,8 +2,8 @@
 
 import {type Caller, type Deps, type Translate, translator} from '#core'
 import {type DocumentNote, findPrintedBlockSignerId, offerSignerLinks, pickDocumentSigner} from '#services/documents'
-import {loadSignerNotes} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
+import {loadSignerNotes} from '#services/signatures'
 import {addDays, type Calendar, type Day, formatDay, fullName, type Lang} from '#thai'
 import {type Ctx, callout, optionalFact} from '#web'
 import {loadNameChangeEntries} from '../entry/entry.store.ts'

@@ -1,8 +1,8 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound, Refusal} from '#lib'
 import {showDocument} from '#services/documents'
-import {type SigningPolicy, signerWidget} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
+import {type SigningPolicy, signerWidget} from '#services/signatures'
 import {fullName, type Lang} from '#thai'
 import {
   buildFormWidgets,

@@ -1,7 +1,6 @@
 // Looks up officials in order to check who signed a document, when a user enters a signature that was made on paper.
 import type {Actor, Deps, Reader, Tx} from '#core'
-import {findOfficeHolderOn} from '#services/approvals'
-import {isSamePerson, recordSignatureWithoutPageNotice} from '#services/from-paper'
+import {findOfficeHolderOn, isSamePerson, recordSignature} from '#services/signatures'
 import type {Day} from '#thai'
 import {loadOfficialNames} from './official-records.store.ts'
 
@@ -34,5 +33,5 @@ export async function recordSuperiorSignature(tx: Tx, deps: Deps, act: string, f
   const holder = governor ? {...governor, office: 'governor' as const} : superior && {...superior, id: superiorId}
   const power = {holders: async () => [], concerned: await listOfficialIdsAndNames(tx.db, [officialId])}
   const paper = {doneOn, signer: holder?.name ?? null, paperNumber: null}
-  await recordSignatureWithoutPageNotice(tx, deps, act, {subjectId: id, unitId}, paper, {power, holder})
+  await recordSignature(tx, deps, act, {subjectId: id, unitId}, paper, {power, holder})
 }

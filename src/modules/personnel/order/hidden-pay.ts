@@ -1,8 +1,8 @@
 // Hides pay in an order, its scans and its memorandum from users who may read the order but not its people's salaries.
 
 import {type Ability, can, type Reader, translator} from '#core'
-import type {ApprovalKind, DocumentBlock} from '#services/approvals'
-import {blockToPlainLines, createRestrictedAmountMarker, redactPassages} from '#services/documents'
+import type {ApprovalKind} from '#services/approvals'
+import {blockToPlainLines, createRestrictedAmountMarker, type DocumentBlock, redactPassages} from '#services/documents'
 import {toMandateKind} from './acting/acting.ts'
 import {payRestrictedMemoHeadings} from './increase/increase.proposal.ts'
 import {listOrderLines, officialsByIds, orderById} from './order.store.ts'

@@ -2,7 +2,8 @@
 // office. The text is saved when the order is submitted, and does not change afterwards.
 
 import {type Deps, type Reader, translator} from '#core'
-import {formatOfficePosition, loadApprovalKinds, loadOfficeNames} from '#services/approvals'
+import {loadApprovalKinds} from '#services/approvals'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {formatBaht, spellOutBahtAmount} from '#thai'
 import {formatPositionName} from '../official/official.ts'
 import type {PostingColumns} from '../tables.ts'

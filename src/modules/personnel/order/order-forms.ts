@@ -1,7 +1,7 @@
 // The loaders, permission checks and breadcrumbs shared by the forms of orders.
 import type {Deps, Translate} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
-import {signerWidget} from '#services/from-paper'
+import {signerWidget} from '#services/signatures'
 import {type Ctx, formGroup, idParam, type Routes} from '#web'
 import {canDraftOrders} from './order.actions.ts'
 import {listCorrectableOrders, orders} from './order.store.ts'
@@ -50,24 +50,11 @@ export const orderForms = (router: Routes, deps: Deps) =>
     above: (order, t) => orderCrumbs(t, order),
   })
 
-/**
- * Builds the suggestions for the signer field. No signer is prefilled, because most recorded orders come from another
- * authority.
- */
-export async function loadOrderSignerSuggestions(deps: Deps, unitId: string, {state}: Ctx) {
+/** Builds the signer field's widget. Nobody is preselected, because most recorded orders come from another authority. */
+export async function loadOrderSignerWidgets(deps: Deps, unitId: string, {state}: Ctx) {
   const typing = {...deps, actor: state.caller.actor}
-  const {suggestions = [], values} = await signerWidget(
-    typing,
-    buildProvincialOrderSigningPolicy(typing, unitId),
-    state.body.orderedOn,
-  )
-  return {
-    signedByName: {
-      suggestions,
-      help: values ? 'order.signerHelpWithNames' : 'order.signerHelp',
-      ...(values && {values}),
-    },
-  }
+  const signer = await signerWidget(typing, buildProvincialOrderSigningPolicy(typing, unitId), state.body.orderedOn)
+  return {signedByName: {...signer, initial: undefined, help: 'order.signerHelp'}}
 }
 
 const maxOrderOptions = 200
@@ -80,5 +67,5 @@ export async function loadOrderHeadingWidgets(deps: Deps, unitId: string, ctx: C
   const correctable = await listCorrectableOrders(deps.db, ctx.state.caller.ability, maxOrderOptions)
   if (chosen && !correctable.some(({id}) => id === chosen.id)) correctable.push(chosen)
   const options = correctable.map((row) => ({value: row.id, label: `${formatOrderNumber(row) ?? ''} ${row.subject}`}))
-  return {correctsOrderId: {options}, ...(await loadOrderSignerSuggestions(deps, unitId, ctx))}
+  return {correctsOrderId: {options}, ...(await loadOrderSignerWidgets(deps, unitId, ctx))}
 }

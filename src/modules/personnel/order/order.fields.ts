@@ -3,7 +3,7 @@ import {optionalIdentifierNumber} from '#web/fields'
 
 export const orderSignatureFields = {
   orderedOn: field.actDay({label: 'order.orderedOn'}),
-  signedByName: field.text(200, {label: 'order.signedByName'}),
+  signedByName: field.choiceOrText(200, {label: 'order.signedByName'}),
   signedByPost: field.text(200, {label: 'order.signedByPost'}),
 }
 

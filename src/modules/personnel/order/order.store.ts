@@ -12,6 +12,7 @@ import {
   type Writer,
   withEvents,
 } from '#core'
+import {listDecisionSteps} from '#services/approvals'
 import {readSignatureLines} from '#services/documents'
 import type {Day} from '#thai'
 import {type OfficialHistoryKind, officialHistoryTables} from '../official/official-file.store.ts'
@@ -93,15 +94,8 @@ export const draftableOrderIds = (db: Reader, ability: Ability) =>
 
 export const orderById = (db: Reader, id: string) => rowById(db, 'personnelOrder', id)
 
-export const findApprovingStep = (db: Reader, decisionId: string) =>
-  db
-    .selectFrom('decisionStep')
-    .select(['signature', 'signedOn', 'onPaper'])
-    .where('decisionId', '=', decisionId)
-    .where('outcome', '=', 'approve')
-    .orderBy('round', 'desc')
-    .orderBy('place', 'desc')
-    .executeTakeFirst()
+export const findApprovingStep = async (db: Reader, decisionId: string) =>
+  (await listDecisionSteps(db, decisionId)).findLast(({outcome}) => outcome === 'approve')
 
 /**
  * Loads the signature block of the person who approved a request, starting with the name in brackets. Empty if no one

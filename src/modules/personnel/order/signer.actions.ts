@@ -2,30 +2,24 @@
 
 import type {Deps, Reader, Tx} from '#core'
 import {forbidden, invalid, pluckIds} from '#lib'
-import {
-  buildSigningPolicyForOffices,
-  findExpectedSigner,
-  findOfficeHolderOn,
-  listDecisionSteps,
-  loadApprovalKinds,
-  type RequestDocument,
-  toDocumentView,
-} from '#services/approvals'
-import type {SignatureBlock} from '#services/documents'
+import {findExpectedSigner, listDecisionSteps, loadApprovalKinds, type RequestDocument} from '#services/approvals'
+import {type SignatureBlock, toDocumentView} from '#services/documents'
 import {filesOfRecord} from '#services/files'
 import {
   buildSignerCheckContext,
+  buildSigningPolicyForOffices,
   type DocumentInterestedParties,
+  findOfficeHolderOn,
   hasInterestInDocument,
   identifySigner,
   isSamePerson,
-  type PaperActionHandler,
   type PersonIdentity,
-  recordSignatureWithoutPageNotice,
+  recordSignature,
+  type SignatureHandler,
   type SignerCheckContext,
   type SigningPolicy,
   withdrawSignatures,
-} from '#services/from-paper'
+} from '#services/signatures'
 import {normalisePersonName} from '#thai'
 import {listOfficialIdsAndNames} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
@@ -256,7 +250,7 @@ export async function recordOrderSignature(tx: Tx, deps: Deps, order: OrderTable
   const power = await loadSigningAuthority(buildSignerCheckContext(tx, deps), order)
   const paper = {doneOn: order.orderedOn ?? tx.today, signer: order.signedByName, paperNumber: null}
   await withdrawSignatures(tx, on)
-  await recordSignatureWithoutPageNotice(tx, deps, 'order-signed', on, paper, {
+  await recordSignature(tx, deps, 'order-signed', on, paper, {
     power: {
       ...power,
       ...(hasInterestInDocument(tx.actor, power) && (await buildVerificationContent(tx, deps, order, power))),
@@ -266,7 +260,7 @@ export async function recordOrderSignature(tx: Tx, deps: Deps, order: OrderTable
   })
 }
 
-export const orderSignatureOnPaperHandler: PaperActionHandler = {
+export const orderSignatureOnPaperHandler: SignatureHandler = {
   label: 'order.signedAct',
   subject: 'Order',
   async titleOf({db}, {subjectId}, t) {

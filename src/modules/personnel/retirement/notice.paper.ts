@@ -1,12 +1,12 @@
 // The announcement (ประกาศ) of those who retire at the end of a fiscal year, with a list attached.
 import {can, type Deps, type Reader} from '#core'
 import {notFound} from '#lib'
-import {loadDocumentSigning} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type EditableDocument,
   findCustomWording,
   loadBodyWithCustomWording,
+  loadDocumentSigning,
   pickDocumentSigner,
   toDocumentView,
 } from '#services/documents'

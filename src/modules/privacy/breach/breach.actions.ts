@@ -12,8 +12,8 @@ import {conflict, invalidField} from '#lib'
 import {sheetMediaTypes, writeWorkbook} from '#lib/sheets'
 import {archiveIssuedDocument, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {attachUploads, storeFile} from '#services/files'
-import {removeScans} from '#services/from-paper'
 import {describeEventType, listReadableEvents, loadReadableRecordSets, toEventFilter} from '#services/history'
+import {removeScans} from '#services/signatures'
 import {bangkokDateTime, bangkokDay, bangkokInstant, type Day, formatDay} from '#thai'
 import type {Upload} from '#web'
 import {loadBreachTimeLimits, requireOwnProvinceId} from '../law.ts'
@@ -158,7 +158,7 @@ async function send(
   on: Day,
   input: Partial<BreachTable> & SignedOriginalScanInput,
 ) {
-  const {signerId, scan, signerChanges, ...changes} = input
+  const {signer, scan, signerChanges, ...changes} = input
   const missing = listBlankBreachNoticeParts(row)
   const earlier = getBreachNoticeCompletionDate(row)
   const completedOn = earlier === null && missing.length === 0 ? (row.completedOn ?? on) : (earlier ?? row.completedOn)
@@ -171,7 +171,7 @@ async function send(
     draft: {kind: breachSupplementDraftTemplate.name, subjectId: row.id},
   }
   const issued = {subjectId: row.id, record, on, ...supplement}
-  await archiveSignedDocument(tx, deps, template, issued, {signerId, scan, signerChanges})
+  await archiveSignedDocument(tx, deps, template, issued, {signer, scan, signerChanges})
 }
 
 export async function recordBreachNotice(tx: Tx, deps: Deps, id: string, input: BreachNoticeInput, version: number) {

@@ -4,9 +4,9 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {showDestroyedRecord} from '#services/disposal'
 import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {listFileViews} from '#services/files'
-import {buildScanOptions, mistakenlyAttachedScansField} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {buildScanOptions, mistakenlyAttachedScansField} from '#services/signatures'
 import {bangkokDateTime, bangkokDay, formatInstant} from '#thai'
 import {
   type Ctx,

@@ -3,9 +3,9 @@ import {conflict, forbidden, notFound, shortIdCode} from '#lib'
 import {showDestroyedRecord} from '#services/disposal'
 import {listDuplicateRegistryNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
 import {listFileViews} from '#services/files'
-import {buildScanOptions, mistakenlyAttachedScansField} from '#services/from-paper'
 import {loadTimeline, parseBeforeCursor} from '#services/history'
 import {listRoutes} from '#services/lists'
+import {buildScanOptions, mistakenlyAttachedScansField} from '#services/signatures'
 import {
   type Ctx,
   correctionForm,

@@ -7,12 +7,11 @@ import {
   type ApprovalKind,
   assessDutyWaiverConflictOfInterest,
   codedFact,
-  type DocumentBlock,
   documentCell,
   headingBlock,
   numericCell,
 } from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentBlock} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {disposalById, disposals, listDisposalLines} from './retention.store.ts'
 import {

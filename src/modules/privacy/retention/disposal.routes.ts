@@ -6,14 +6,13 @@ import {
   findRequestApproval,
   findVisibleDecision,
   listRecordDecisions,
-  loadOfficeNames,
   requestDocumentName,
   submissionDateField,
-  toBlockViews,
 } from '#services/approvals'
-import {buildDraftLinksNotice, showApprovedDocument} from '#services/documents'
+import {buildDraftLinksNotice, showApprovedDocument, toBlockViews} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {loadOfficeNames} from '#services/signatures'
 import {bangkokDay, formatDay} from '#thai'
 import {
   type Ctx,

@@ -1,16 +1,7 @@
 // Builds the report of an assessment for the governor and the Comptroller General's Department. Like all official
 // documents, the report is in Thai.
-import {
-  codedFact,
-  type DocumentBlock,
-  type DocumentBody,
-  documentCell,
-  headingBlock,
-  linesToBlocks,
-  numericCell,
-  type RequestFacts,
-} from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {codedFact, documentCell, headingBlock, linesToBlocks, numericCell, type RequestFacts} from '#services/approvals'
+import {buildBodyFromStandardWording, type DocumentBlock, type DocumentBody} from '#services/documents'
 import {formatDay} from '#thai'
 import {splitTrimmedLines} from '../assessor/assessor.ts'
 import type {AssessorTable} from '../assessor/tables.ts'

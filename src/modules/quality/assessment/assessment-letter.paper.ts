@@ -2,13 +2,15 @@
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {buildMemorandumModel, loadDocumentSigning, loadLetterhead, loadOfficeNames} from '#services/approvals'
+import {buildMemorandumModel, loadLetterhead} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentTemplate,
+  loadDocumentSigning,
   readDocumentBody,
   unarchivedDocumentsQuery,
 } from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentPath, assessmentSubject, isAssessmentCompleted} from './assessment.ts'
 import {

@@ -131,7 +131,7 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
         ? null
         : buildDraftLinksNotice(t, assessmentResultsLetterTemplate.name, id, `${assessmentPath(id)}/letter`),
     }),
-    adapt: ({sentOn}) => (sentOn ? {signerId: null} : {}),
+    adapt: ({sentOn}) => (sentOn ? {signer: null} : {}),
     part: signedDocumentPart(deps, assessmentResultsLetterTemplate, {day: 'sentOn', number: 'sentLetter'}),
     values: (row) => row,
     ...versionAndLead,

@@ -2,7 +2,8 @@ import {type Action, can, type Deps, type ExtraEventFields, insertOrRejectDuplic
 import {conflict, invalid, invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {withdrawReturnedRequest} from '#services/approvals'
-import {logBackdatedActionForAuditors, type PaperActionHandler} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/late-entries'
+import type {SignatureHandler} from '#services/signatures'
 import {fiscalYearOf, type Lang} from '#thai'
 import {removeAssessorsAndSample} from '../assessor/selection.actions.ts'
 import {cycleSteps, deleteCycleSteps} from '../cycle/cycle.store.ts'
@@ -193,7 +194,7 @@ export async function discardAssessment(tx: Tx, id: string, {reason, version}: D
   await assessments.remove(tx, row, 'given-up', {reason})
 }
 
-export const assessmentCompletionOnPaperHandler: PaperActionHandler = {
+export const assessmentCompletionOnPaperHandler: SignatureHandler = {
   label: 'assessment.completedAct',
   subject: assessmentSubject,
 }

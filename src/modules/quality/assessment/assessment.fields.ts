@@ -1,6 +1,6 @@
 // The form fields for an assessment and for scoring a single practice.
 import type {Translate} from '#core'
-import {mistakenlyAttachedScansField} from '#services/from-paper'
+import {mistakenlyAttachedScansField} from '#services/signatures'
 import {correctionReason, field, type Input, type Option, type VersionedInput} from '#web'
 import {buildFieldError, optionalChoice, optionalText, requiredChoice, wholeNumber} from '#web/fields'
 import {buildRecommendationRowsField} from '../improvement/recommendation.fields.ts'

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {listFileViews} from '#services/files'
-import {buildScanOptions} from '#services/from-paper'
+import {buildScanOptions} from '#services/signatures'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, type FormViewContext, field, formGroup, type Routes, withdrawalForm} from '#web'
 import {optionalText} from '#web/fields'

@@ -1,7 +1,7 @@
 // Who signs the letters that notify officials of their salary results.
 import type {Deps, Reader} from '#core'
-import {formatSignerNameLine, listDocumentSigners, loadDocumentSigning} from '#services/approvals'
-import {type DocumentSigner, type DocumentSigning, findStatedSignerId} from '#services/documents'
+import {type DocumentSigner, type DocumentSigning, findStatedSignerId, loadDocumentSigning} from '#services/documents'
+import {formatSignerNameLine} from '#services/signatures'
 import {type Day, isSameName} from '#thai'
 import {ordersOfRound} from '../round/round.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
@@ -38,7 +38,7 @@ export async function createSalaryLetterSignatureFinder(deps: Deps, {id, unitId}
   const lists = new Map<string, Promise<DocumentSigning['signers']>>()
   const listOn = (day: Day, concernedUnits?: 'any') =>
     lists.getOrInsertComputed(`${day} ${concernedUnits}`, () =>
-      listDocumentSigners(deps, deps.db, {unitId, matter, day, concernedUnits}),
+      loadDocumentSigning(deps, deps.db, {unitId, matter, day, concernedUnits}).then(({signers}) => signers),
     )
   async function keepsOrderSigner({datedOn, orderedOn, signerName}: Letter): Promise<boolean> {
     const now = (await listOn(datedOn, 'any')).find(isNamed(signerName))

@@ -2,9 +2,10 @@
 
 import {type Deps, type Reader, translator, yieldToEventLoop} from '#core'
 import {formatOrderNumber, formatPositionName, unitDirectory, withNamesOnDate} from '#modules/personnel'
-import {type DocumentBlock, documentCell, numericCell, textBlock} from '#services/approvals'
+import {documentCell, numericCell, textBlock} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
+  type DocumentBlock,
   type EditableDocument,
   loadBodyWithCustomWording,
   toDocumentView,

@@ -3,7 +3,7 @@ import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {isOwnPersonnelFile} from '#modules/personnel'
 import {hasOtherRoleHolder} from '#services/accounts'
-import {getFormEntryDate, recordSignatureWithoutPageNotice} from '#services/from-paper'
+import {getFormEntryDate, recordSignature} from '#services/signatures'
 import type {Day} from '#thai'
 import {loadEligibilityContext} from '../round/changes.ts'
 import {lockOpenSalaryRound} from '../round/round.actions.ts'
@@ -37,7 +37,7 @@ async function requireSecondPersonCheck(tx: Tx, deps: Deps, {id, unitId}: Salary
   }))
   const power = {holders: async () => [], isOwnMatter: true, facts}
   const paper = {doneOn: getFormEntryDate(tx), signer: null, paperNumber: null}
-  await recordSignatureWithoutPageNotice(tx, deps, 'own-increase-answered', {subjectId: id, unitId}, paper, {power})
+  await recordSignature(tx, deps, 'own-increase-answered', {subjectId: id, unitId}, paper, {power})
 }
 
 type LineRef = {id: string; roundId: string; version: number}

@@ -11,7 +11,6 @@ import {
   prepareRoundsForScoreImport,
 } from '#modules/performance'
 import {createImportRowOfficialFinder, joinImportRowName, listOfficialIdsAndNames} from '#modules/personnel'
-import {isSamePerson} from '#services/from-paper'
 import {
   addRowNote,
   countRowNotes,
@@ -20,6 +19,7 @@ import {
   type RowCheckResult,
   readAllRowsOrReject,
 } from '#services/imports'
+import {isSamePerson} from '#services/signatures'
 import type {Day} from '#thai'
 import {parseFields} from '#web'
 import {formatHundredthsAsDecimal} from '../increase.ts'

@@ -45,7 +45,7 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
     },
     part: signedDocumentPart(deps, increaseRatesAnnouncementTemplate, {day: 'publishedOn'}),
     adapt: ({publishedOn, namesRoundId, unsent, sentToPayerOn}) => ({
-      ...(publishedOn ? {publishedOn: null, signerId: null, scan: null, signerChanges: null} : {}),
+      ...(publishedOn ? {publishedOn: null, signer: null, scan: null, signerChanges: null} : {}),
       ...(namesRoundId ? {} : {number: null}),
       ...(unsent > 0 ? {} : {letterSentOn: null}),
       ...(sentToPayerOn ? {sentToPayerOn: null} : {}),
@@ -74,7 +74,7 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
         await publishTopRatedOfficials(tx, deps, namesRoundId, {
           publishedOn,
           number,
-          signerId: original.signerId,
+          signer: original.signer,
           percents: [],
           version: 0,
         })

@@ -4,10 +4,12 @@
 import {type Reader, translator} from '#core'
 import {listAppraisedOfficialIds, loadAppraisalRoundsEndingOn, publishedGrades} from '#modules/performance'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {type DocumentBlock, documentCell, loadDocumentSigning, numericCell, textBlock} from '#services/approvals'
+import {documentCell, numericCell, textBlock} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
+  type DocumentBlock,
   type DocumentTemplate,
+  loadDocumentSigning,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'

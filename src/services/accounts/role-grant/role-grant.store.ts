@@ -14,6 +14,7 @@ import {
   visible,
   type Writer,
 } from '#core'
+import type {Day} from '#thai'
 import type {RoleGrantTable} from '../tables.ts'
 import {isGrantHeldOn} from './role-grant.ts'
 
@@ -178,11 +179,12 @@ export const listRoleGrantsToConfirm = async (
 export const selectGrantsConfirmedByOrder = (db: Reader, ability: Ability) =>
   db
     .selectFrom('roleGrant')
-    .innerJoin('paperRecord', 'paperRecord.subjectId', 'roleGrant.id')
+    .innerJoin('signature', 'signature.subjectId', 'roleGrant.id')
     .selectAll('roleGrant')
     .select(['doneOn', 'paperNumber', 'signer'])
     .where(visible(ability, 'follow', 'RoleGrant', 'roleGrant'))
-    .orderBy('paperRecord.id', 'desc')
+    .$narrowType<{doneOn: Day}>()
+    .orderBy('signature.id', 'desc')
 
 const grantsWithoutSuccessor = cachedQuery((db: Reader, {since, day}: {since: string; day: string}) =>
   db

@@ -21,22 +21,17 @@ export async function checkSignaturesAfterEndDate(
   const {accountId, mandateId} = power
   const office = power.office as Office
   const toDay = power.toDay ?? '9999-12-31'
-  const step = await db
-    .selectFrom('decisionStep')
-    .select('id')
-    .where((where) => where.and(mandateId ? {mandateId} : {mandateId, office, signedBy: accountId}))
-    .where('signedOn', '>', lastDay)
-    .where('signedOn', '<=', toDay)
-    .executeTakeFirst()
   const officialId = (await rowById(db, 'account', accountId))?.officialId ?? ''
-  const paper = await db
-    .selectFrom('paperRecord')
+  const signature = await db
+    .selectFrom('signature')
     .select('id')
     .where('signerId', 'in', [accountId, officialId])
     .where('signerOffice', '=', office)
+    // An earlier release did not always store under which authority a paper was signed.
+    .where((where) => where('capacity', 'is', null).or(where.and({mandateId})))
     .where('withdrawnOn', 'is', null)
     .where('doneOn', '>', lastDay)
     .where('doneOn', '<=', toDay)
     .executeTakeFirst()
-  return step || paper ? [{key: 'identity.grant.signedAfter', values: {day: lastDay}}] : []
+  return signature ? [{key: 'identity.grant.signedAfter', values: {day: lastDay}}] : []
 }

@@ -1,15 +1,10 @@
 import type {Tx} from '#core'
 import {invalidField, type Message, newId} from '#lib'
+import {buildNoAuthorityMessage} from '#services/signatures'
 import type {Day} from '#thai'
 import type {DocumentAuthorAccess} from '../template.ts'
 import {type DocumentAddress, saveDocumentDraft} from './draft.store.ts'
 import type {DocumentSigner, SignatureBlock} from './signing.ts'
-
-/** The error for a signer who has no authority on the document's date. It names the people who have. */
-export const buildNoAuthorityMessage = (signers: readonly DocumentSigner[]): Message => ({
-  key: 'original.problem.noAuthority',
-  values: {names: signers.map(({name, lines}) => name ?? lines.at(-1)).join(', ')},
-})
 
 /** The question about a kept signer who has no authority on a paper's new date. */
 export const buildLapsedMandateQuestion = ({name}: SignatureBlock, day: Day): Message => ({
@@ -22,7 +17,7 @@ export function requireSigner(signers: readonly DocumentSigner[], signerId: stri
   const signer = signers.find(({id}) => id === signerId)
   if (signer) return signer
   const {key, values} = buildNoAuthorityMessage(signers)
-  throw invalidField('signerId', key, values)
+  throw invalidField('signer', key, values)
 }
 
 /**

@@ -1,13 +1,22 @@
-// Who signs a document. `loadDocumentSigning` of the approvals service works out the candidates from the recorded mandates.
-import type {MandateKind, Office} from '#core'
-import {type Day, isSameName} from '#thai'
+// The signature that a document prints, and the people who may sign it.
+import type {Reader} from '#core'
+import {
+  buildSignatureBlockLines,
+  listSigners,
+  loadOfficeNames,
+  type Signer,
+  type SignerDeps,
+  type SignerQuery,
+} from '#services/signatures'
+import {addYears, type Day, isSameName} from '#thai'
 import {childElements, type DocumentElement, getNodeText, hasClass, replaceElements} from '../elements.ts'
 
 /** The lines under a signature. `name` is null if the name is left blank, to be written in by hand. */
 export type SignatureBlock = {name: string | null; lines: string[]}
 
-/** A person who may sign in the name of `office`. `id` identifies the person in forms, in whichever capacity. */
-export type DocumentSigner = SignatureBlock & {id: string; office: Office; capacity: 'holder' | MandateKind}
+/** A `Signer`, or an office whose name is left blank. `id` names the office and the person, in whichever capacity. */
+export type DocumentSigner = SignatureBlock &
+  Pick<Signer, 'office' | 'capacity'> & {id: string; personId?: string; mandate?: Signer['mandate']}
 
 /** The fields of a view model that the partial `paper/signature` prints. `signer` is the position. */
 export type SignatureModel = {signature: string[]; signerName: string | null; signer: string}
@@ -20,8 +29,53 @@ export type DocumentSigning = {
   /** The usual signer's signature, to be spread into the view model. `applyWording` replaces it with the chosen one. */
   model: SignatureModel
   listSignersOn(day: Day): Promise<DocumentSigner[]>
-  /** Lists everybody who could sign on any day of the last twelve months, for a form that also asks for the date. */
+  /** Lists `signers`, and everybody else who could sign in the last twelve months, for a form that asks for the date. */
   listRecentSigners(): Promise<DocumentSigner[]>
+}
+
+export type DocumentSignerQuery = SignerQuery & {
+  /** The date on the document. The default is today. */
+  day?: Day | null | undefined
+  /** The earliest date that the document can bear. Nobody is offered whose authority ended before it. */
+  earliestDay?: Day | undefined
+}
+
+const toDocumentSigner = ({id, office, capacity, mandate, name, lines}: Signer): DocumentSigner => ({
+  id: `${office}.${id}`,
+  personId: id,
+  office,
+  capacity,
+  mandate,
+  name,
+  lines,
+})
+
+/**
+ * Loads the signers of a document, for a template to return as its `signing`. If only delegates may sign for the first
+ * of the `offices`, or nobody, that office is also offered with a blank name.
+ */
+export async function loadDocumentSigning(
+  deps: SignerDeps,
+  db: Reader,
+  query: DocumentSignerQuery,
+): Promise<DocumentSigning> {
+  const {unitId, offices: [office = 'governor'] = []} = query
+  const today = deps.clock.today()
+  async function listSignersOn(day: Day) {
+    const signers = (await listSigners(deps, db, query, day)).map(toDocumentSigner)
+    const usual = signers.filter((each) => each.office === office)
+    if (usual.every(({capacity}) => capacity === 'delegated')) {
+      const lines = buildSignatureBlockLines(null, office, null, await loadOfficeNames(deps, db, unitId, day))
+      signers.splice(usual.length, 0, {id: office, office, capacity: 'holder', name: null, lines})
+    }
+    return signers as DocumentSigning['signers']
+  }
+  const signers = await listSignersOn(query.day ?? today)
+  async function listRecentSigners() {
+    const recent = await listSigners(deps, db, query, {since: query.earliestDay ?? addYears(today, -1)})
+    return [...signers, ...recent.map(toDocumentSigner).filter(({id}) => !signers.some((each) => each.id === id))]
+  }
+  return {unitId, signers, model: toSignatureModel(signers[0]), listSignersOn, listRecentSigners}
 }
 
 export const toSignatureModel = ({name, lines}: SignatureBlock): SignatureModel => ({
@@ -104,11 +158,5 @@ export const replaceSignatureInSheet = (main: DocumentElement, from: SignatureBl
     return [at < 0 ? node : {...node, children: parts.toSpliced(at, from.lines.length, ...lines)}]
   })
 
-/** The value of a form's `signerId` that keeps the recorded signer, who may no longer be listed. */
+/** The value of a form's `signer` that keeps the recorded signer, who may no longer be listed. */
 export const recordedSignerId = 'recorded'
-
-export const toSignerOptions = (signers: readonly (SignatureBlock & {id: string})[]) =>
-  signers.map(({id, name, lines}) => ({
-    value: id,
-    label: [...(name ? [name] : []), ...lines.slice(1)].join(' · ') || '–',
-  }))

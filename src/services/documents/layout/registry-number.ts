@@ -1,11 +1,11 @@
 // Reads and fills in the number and date that the registry gives a document.
-import {formatDay} from '#thai'
+import {type Day, formatDay} from '#thai'
 import {childElements, type DocumentElement, type DocumentNode, getNodeText, hasClass, newElement} from '../elements.ts'
-import type {SignedOriginalTable} from '../tables.ts'
 import {insertLabelAtTopOfDocument} from './draft-mark.ts'
 import {removeEraFromDate} from './head.ts'
 
-export type RegistryEntry = Pick<SignedOriginalTable, 'letter' | 'signedOn' | 'signerChanges'>
+/** What is added to an archived sheet from its signed original. */
+export type RegistryEntry = {letter: string | null; signedOn: Day | null; signerChanges: string | null}
 
 /**
  * Extracts the registry numbers that follow ที่ ('No.') in the head of a letter, memorandum or order. Numbers left
@@ -20,6 +20,9 @@ export function extractRegistryNumbers(node: DocumentElement): string[] {
 /** Whether the head of a letter or memorandum has a blank in place of its number. */
 export const hasBlankNumber = (node: DocumentElement): boolean =>
   hasClass(node, 'memo-blank') || childElements(node).some(hasBlankNumber)
+
+export const isUnnumberedMemorandum = (main: DocumentElement): boolean =>
+  childElements(main).some((node) => hasClass(node, 'memo') && hasBlankNumber(node))
 
 /**
  * Fills in the registry number and date for display, in the first letterhead where the number was left blank. The

@@ -1,10 +1,9 @@
 // The print page of a document that is never archived but always generated from the current records.
 
 import type {Deps, Translate} from '#core'
+import {parseScanIds} from '#services/signatures'
 import {bangkokDay} from '#thai'
 import {type Ctx, translatorFor, withQuery} from '#web'
-import {readSignatureFromModel} from '../draft/signing.ts'
-import {parseArchivedDocumentViewModel} from '../frozen-content.ts'
 import {editDocumentWordingPath, signedCopiesPath} from '../paths.ts'
 import {type DocumentPeriod, periodQuery} from '../period.ts'
 import {type DocumentNote, type DocumentViewAndModel, sendDocument} from '../show-document.ts'
@@ -14,9 +13,8 @@ import {type EditableParts, listEditorLinks} from '../wording/editor-title.ts'
 import {findCustomWording} from '../wording/wording.store.ts'
 import {listSignedCopies, type SignedCopy} from './original.store.ts'
 
-export function signedCopyLabel({letter, signedOn: day, period, model}: SignedCopy, t: Translate): string {
+export function signedCopyLabel({letter, signedOn: day, period, signer: name}: SignedCopy, t: Translate): string {
   const label = letter ? t('original.copy.numbered', {letter, day}) : t('original.copy.unnumbered', {day})
-  const name = readSignatureFromModel(parseArchivedDocumentViewModel(model))?.name
   const signed = name ? t('original.copy.signedBy', {copy: label, name}) : label
   return period ? `${period}: ${signed}` : signed
 }
@@ -56,7 +54,7 @@ export async function showWithSignedCopies(
   const copiesPath = signedCopiesPath(name, subjectId)
   const copies = (await listSignedCopies(deps.db, name, subjectId)).flatMap((copy) => {
     const text = signedCopyLabel(copy, t)
-    const entry = {text, href: author && copy.fileId ? `${copiesPath}/${copy.edition}/scan` : null}
+    const entry = {text, href: author && parseScanIds(copy).length > 0 ? `${copiesPath}/${copy.edition}/scan` : null}
     if (!copy.signerChanges) return [entry]
     const changes = author ? copy.signerChanges : t('print.withheld')
     return [entry, {text: t('original.copy.changed', {day: copy.signedOn, changes}), href: null}]
@@ -71,7 +69,7 @@ export async function showWithSignedCopies(
     notes: [...notes, ...reworded, ...caveat, ...copies],
     listActions: (letters) => [
       ...(parts ? listEditorLinks(t, editor, editable ? {...parts, letters} : parts) : []),
-      ...(author ? [{label: t('original.form.addCopy.title'), href: addCopy}] : []),
+      ...(author ? [{label: t('paperRecord.form.record.title'), href: addCopy}] : []),
     ],
     isDraft,
   })

@@ -1,15 +1,12 @@
-// Corrects the number and dates in a letter's archived copy. The rest of the text stays as the addressee received it,
-// even if the records behind it have changed since.
-import {hash} from 'node:crypto'
 import type {Deps, Tx} from '#core'
-import {newId, orNotFound, readJson} from '#lib'
+import {orNotFound, readJson} from '#lib'
 import {type Day, formatDay} from '#thai'
 import {findEditionSignature} from '../archive.ts'
 import {applyWording} from '../draft/apply-choices.ts'
 import {replaceSignatureInModel, replaceSignatureInSheet} from '../draft/signing.ts'
 import {childElements, type DocumentElement, hasClass, replaceElements} from '../elements.ts'
 import {parseArchivedDocumentViewModel} from '../frozen-content.ts'
-import {insertIssuedDocument, listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
+import {findLastEdition} from '../issued.store.ts'
 import {removeEraFromDate} from '../layout/head.ts'
 import {hashDocumentText, hasSameContent} from '../layout/same-content.ts'
 import {
@@ -20,8 +17,7 @@ import {
 } from '../layout/stationery.ts'
 import {parseDocumentHtml, serialiseDocumentHtml} from '../sheet-html.ts'
 import type {DocumentTemplate} from '../template.ts'
-import {readArchivedSignature} from './archived-signature.ts'
-import {copySignedOriginal} from './original.store.ts'
+import {archiveSamePaper, readArchivedSignature} from './archived-signature.ts'
 
 type Phrase = {from: string; to: string}
 
@@ -52,14 +48,9 @@ const withNumberAndDate = (main: DocumentElement, letter: string, date: string) 
     return [{...node, children}]
   })
 
-async function findLastEdition({db}: Tx, {name}: DocumentTemplate, subjectId: string) {
-  const last = (await listDocumentEditions(db, name, subjectId)).at(-1)
-  return last && loadDocumentEdition(db, name, subjectId, last.edition)
-}
-
 /** Whether the current records give the text of a document's archived copy, apart from its number, date and signer. */
 export async function isArchivedTextCurrent(tx: Tx, deps: Deps, template: DocumentTemplate, subjectId: string) {
-  const row = await findLastEdition(tx, template, subjectId)
+  const row = await findLastEdition(tx.db, template.name, subjectId)
   const drawn = row && (await template.draw(deps, tx.db, subjectId))
   if (!row || !drawn) return false
   const {model} = await applyWording(tx.db, template.name, subjectId, drawn)
@@ -75,7 +66,7 @@ export async function archiveCorrectedLetter(
   subjectId: string,
   {letter, sentOn, deadline, reason}: LetterCorrection,
 ): Promise<void> {
-  const row = await findLastEdition(tx, template, subjectId)
+  const row = await findLastEdition(tx.db, template.name, subjectId)
   if (!row) return
   const drawn = orNotFound(await template.draw(deps, tx.db, subjectId))
   const signed = readArchivedSignature(row)
@@ -96,18 +87,5 @@ export async function archiveCorrectedLetter(
   if (hasSameContent(parseDocumentHtml(row.sheet), main)) return
   const thaiDigits = await defaultsToThaiDigits(tx.db, main.attributes['data-digits'], row.issuedOn)
   const sheet = serialiseDocumentHtml(withDefaultNumeralStyle(main, thaiDigits))
-  const id = newId()
-  await insertIssuedDocument(tx.db, {
-    ...row,
-    id,
-    edition: row.edition + 1,
-    issuedOn: sentOn,
-    reason,
-    model: JSON.stringify(model),
-    sheet,
-    hash: hash('sha256', sheet),
-    recordedAt: tx.now,
-    recordedByName: tx.actor.name,
-  })
-  await copySignedOriginal(tx.db, row.id, id)
+  await archiveSamePaper(tx, row, {issuedOn: sentOn, reason, model: JSON.stringify(model), sheet}, signature)
 }

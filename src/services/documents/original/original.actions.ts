@@ -1,58 +1,83 @@
-import type {Deps, Tx} from '#core'
+// Stores the number, the scan and the signer's handwritten changes of an archived document's signed original.
+
+import type {Deps, Reader, Tx} from '#core'
 import {orNotFound} from '#lib'
 import {storeFile} from '#services/files'
+import {
+  insertSignature,
+  parseScanIds,
+  replaceScanIds,
+  type SignatureTable,
+  scanFileExtensions,
+  signatureById,
+  updateSignature,
+} from '#services/signatures'
 import type {Day} from '#thai'
+import type {Upload} from '#web'
 import {archiveIssuedDocument, type IssueOptions} from '../archive.ts'
-import {listDocumentEditions} from '../issued.store.ts'
-import type {ClosingBalance} from '../tables.ts'
+import type {DocumentAddress} from '../draft/draft.store.ts'
+import {findLastEdition, listDocumentEditions} from '../issued.store.ts'
+import type {IssuedDocumentTable} from '../tables.ts'
 import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
-import {type SignedOriginalScanInput, scanFileExtensions} from './original.fields.ts'
-import {findSignedOriginal, insertSignedOriginal, updateSignedOriginal} from './original.store.ts'
+import {buildEditionSignature} from './archived-signature.ts'
+import type {SignedOriginalScanInput} from './original.fields.ts'
+import {findSignedOriginal} from './original.store.ts'
 
-export type RegistryNumber = {letter: string | null; signedOn: Day | null}
-export type SignedOriginalChanges = SignedOriginalScanInput & {
-  numbered?: RegistryNumber
-  balance?: ClosingBalance | undefined
-  removeScan?: boolean
+type RegistryNumber = {letter: string | null; signedOn: Day | null}
+
+/** Omitted values stay as they are. `numbered` is written into the document's blank, and a `scan` of null is removed. */
+type OriginalChanges = {
+  numbered?: RegistryNumber | undefined
+  scan?: Upload | null | undefined
+  columns?: Partial<SignatureTable>
   reason?: string | null
 }
 
 /**
- * Creates or updates the details of a signed original and records the audit event. A replaced or removed scan is no
- * longer shown, but stays stored until its record is destroyed.
+ * Stores the signature on an original, which may be new, and records the event in the history of `record`. A replaced or
+ * removed scan is no longer shown, but stays stored until its record is destroyed.
  */
 export async function saveSignedOriginal(
   tx: Tx,
   {keys}: Deps,
-  id: string,
+  signature: SignatureTable,
   record: DocumentAuthorAccess['record'],
-  changes: SignedOriginalChanges,
-) {
-  const {scan, signerChanges = null, numbered, balance, removeScan, reason} = changes
-  const before = await findSignedOriginal(tx.db, id)
-  const place = {subject: 'IssuedPaper', subjectId: id, unitId: record.unitId}
-  const newFileId = scan && (await storeFile(tx, {...scan, ...place, kinds: scanFileExtensions, sealWith: keys}))
-  const fileId = newFileId ?? (removeScan ? null : (before?.fileId ?? null))
-  const {letter = null, signedOn = null} = numbered ?? before ?? {}
-  const row = {id, letter, signedOn, signerChanges, fileId, ...balance, version: (before?.version ?? 0) + 1}
-  await (before ? updateSignedOriginal(tx.db, row) : insertSignedOriginal(tx.db, row))
+  {numbered, scan, columns, reason}: OriginalChanges,
+): Promise<void> {
+  const owner = {subject: signature.subject, subjectId: signature.subjectId, unitId: record.unitId}
+  const added = scan ? [await storeFile(tx, {...scan, ...owner, kinds: scanFileExtensions, sealWith: keys})] : []
+  const wrongScans = scan === undefined ? [] : parseScanIds(signature)
+  const changes = {
+    ...columns,
+    ...(numbered && {paperNumber: numbered.letter, doneOn: numbered.signedOn, fillsBlank: 1}),
+    scans: await replaceScanIds(tx, signature, {added, wrongScans}),
+  }
+  const isStored = (await signatureById(tx.db, signature.id)) !== undefined
+  await (isStored ? updateSignature(tx.db, signature, changes) : insertSignature(tx.db, {...signature, ...changes}))
   // The note of the signer's handwritten changes may quote restricted values, so the audit event records only whether
   // such a note exists.
-  const payload = ({letter, signedOn, fileId, signerChanges, closingOn, closingCount, closingAmount}: typeof row) => ({
-    letter,
-    signedOn,
-    fileId,
-    changedBySigner: signerChanges !== null,
-    ...(balance && {closingOn, closingCount, closingAmount}),
+  const payload = ({fillsBlank, closingOn, closingCount, closingAmount, ...row}: SignatureTable) => ({
+    letter: fillsBlank ? row.paperNumber : null,
+    signedOn: fillsBlank ? row.doneOn : null,
+    fileId: parseScanIds(row)[0] ?? null,
+    changedBySigner: row.signerChanges !== null,
+    ...(columns && 'closingOn' in columns && {closingOn, closingCount, closingAmount}),
   })
+  const isCorrected = isStored && Object.values(payload(signature)).some(Boolean)
   tx.record({
-    type: before ? 'documents.original.corrected' : 'documents.original.recorded',
+    type: isCorrected ? 'documents.original.corrected' : 'documents.original.recorded',
     ...record,
-    ...(before && {before: payload(before)}),
-    after: payload(row),
+    ...(isCorrected && {before: payload(signature)}),
+    after: payload({...signature, ...changes}),
     ...(reason && {reason}),
   })
 }
+
+/** Returns the signature on an edition's original, or builds it from the edition if none is recorded yet. */
+export const loadEditionSignature = async (tx: Tx, row: IssuedDocumentTable, unitId: string | null) =>
+  (await findSignedOriginal(tx.db, row.id))?.signature ?? buildEditionSignature(tx, row, unitId)
+
+type RecordDocument = DocumentAddress & {record: DocumentAuthorAccess['record']}
 
 /**
  * Attaches the scan of the signed original, and any note of the signer's handwritten changes, to a document's latest
@@ -63,28 +88,28 @@ export async function saveSignedOriginal(
 export async function attachSignedOriginal(
   tx: Tx,
   deps: Deps,
-  {kind, subjectId, record}: {kind: string; subjectId: string; record: DocumentAuthorAccess['record']},
+  {kind, subjectId, record}: RecordDocument,
   {scan, signerChanges, numbered}: SignedOriginalScanInput & {numbered?: RegistryNumber},
 ): Promise<void> {
   if (!scan && !signerChanges && !numbered?.letter) return
-  const {id} = orNotFound((await listDocumentEditions(tx.db, kind, subjectId)).at(-1))
-  const stored = (await findSignedOriginal(tx.db, id))?.signerChanges
-  if (!scan && !numbered?.letter && signerChanges === stored) return
-  await saveSignedOriginal(tx, deps, id, record, {
-    scan,
-    signerChanges: signerChanges ?? stored,
-    ...(numbered?.letter && {numbered}),
+  const signature = await loadEditionSignature(
+    tx,
+    orNotFound(await findLastEdition(tx.db, kind, subjectId)),
+    record.unitId,
+  )
+  if (!scan && !numbered?.letter && signerChanges === signature.signerChanges) return
+  await saveSignedOriginal(tx, deps, signature, record, {
+    scan: scan ?? undefined,
+    numbered: numbered?.letter ? numbered : undefined,
+    columns: signerChanges ? {signerChanges} : {},
   })
 }
 
-type SignedDocument = {subjectId: string; record: DocumentAuthorAccess['record']} & Omit<
-  IssueOptions,
-  'signerId' | 'isSignedOnPaper'
->
+type SignedDocument = Omit<RecordDocument, 'kind'> & Omit<IssueOptions, 'signerId' | 'signedFor'>
 
 /**
- * Archives a document with what the form for the signed paper states: its signer, its scan and the signer's changes.
- * The calling code must have checked the permission.
+ * Archives a document and records its signature as the form for the signed paper states it: the signer, the scan and the
+ * signer's changes. The calling code must have checked the permission.
  * @throws Refusal invalid if the signer had no authority on the document's date
  */
 export async function archiveSignedDocument(
@@ -94,10 +119,12 @@ export async function archiveSignedDocument(
   {subjectId, record, ...issued}: SignedDocument,
   signed: SignedOriginalScanInput & {numbered?: RegistryNumber},
 ): Promise<void> {
-  await archiveIssuedDocument(tx, deps, template, subjectId, {
-    ...issued,
-    signerId: signed.signerId,
-    isSignedOnPaper: true,
-  })
+  await archiveIssuedDocument(tx, deps, template, subjectId, {...issued, signerId: signed.signer, signedFor: record})
   await attachSignedOriginal(tx, deps, {kind: template.name, subjectId, record}, signed)
+}
+
+/** Returns the changes that the signer made by hand to a document's latest edition. Only its authors may read them. */
+export async function findSignerChanges(db: Reader, kind: string, subjectId: string): Promise<string | null> {
+  const last = (await listDocumentEditions(db, kind, subjectId)).at(-1)
+  return (last && (await findSignedOriginal(db, last.id)))?.signerChanges ?? null
 }

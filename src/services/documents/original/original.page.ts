@@ -3,7 +3,7 @@ import {extname} from 'node:path'
 import type {Ability, Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {fileById, readFileName, sendFile} from '#services/files'
-import {type Ctx, translatorFor} from '#web'
+import {type Ctx, parseQueryParams, translatorFor} from '#web'
 import {type EditionSummary, loadDocumentEdition} from '../issued.store.ts'
 import {currentPathWithQuery, type DocumentNote} from '../show-document.ts'
 import type {IssuedDocumentTable} from '../tables.ts'
@@ -29,7 +29,7 @@ type ShownEdition = {template: DocumentTemplate; row: IssuedDocumentTable; autho
  * @throws Refusal not-found
  */
 export async function sendEditionScan(ctx: Ctx, deps: Deps, {template, row, author}: ShownEdition): Promise<void> {
-  const fileId = (await findSignedOriginal(deps.db, row.id))?.fileId
+  const fileId = (await findSignedOriginal(deps.db, row.id, parseQueryParams(ctx).letter === '2'))?.fileId
   if (!fileId || author?.scanRefusal || !canOpenEditionScan(template, row, author)) throw notFound()
   await sendScanFile(ctx, deps, fileId)
 }
@@ -77,18 +77,22 @@ async function archivedNotes(
   const {template, row, author} = shown
   for (const {id, edition} of editions.filter((each) => each.edition <= row.edition).reverse()) {
     const {fileId, signerChanges} = (await findSignedOriginal(db, id)) ?? {}
-    if (!fileId && !signerChanges) continue
+    const second = template.hasSecondLetter ? await findSignedOriginal(db, id, true) : undefined
+    if (!fileId && !signerChanges && !second?.fileId) continue
     const mayOpen = canOpenEditionScan(
       template,
       await loadDocumentEdition(db, row.kind, row.subjectId, edition),
       author,
     )
     const refusal = mayOpen ? author?.scanRefusal : 'original.note.scanWithheld'
-    const href = refusal ? null : currentPathWithQuery(ctx, {edition: String(edition), as: 'scan'})
-    const scan = {text: t(refusal ?? 'original.note.scan'), href}
+    const link = (key: string, letter: string | null) => ({
+      text: t(refusal ?? key),
+      href: refusal ? null : currentPathWithQuery(ctx, {edition: String(edition), as: 'scan', letter}),
+    })
     const changes = refusal ? t(mayOpen ? refusal : 'print.withheld') : (signerChanges ?? '')
     const notes = [
-      ...(fileId ? [scan] : []),
+      ...(fileId ? [link(second?.fileId ? 'original.note.firstScan' : 'original.note.scan', null)] : []),
+      ...(second?.fileId ? [link('original.note.secondScan', '2')] : []),
       ...(signerChanges ? [{text: t('original.note.changed', {changes}), href: null}] : []),
     ]
     if (id === row.id) return notes

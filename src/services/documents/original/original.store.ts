@@ -1,38 +1,31 @@
 import {hash} from 'node:crypto'
 import {sql} from 'kysely'
-import {type Reader, rowById, type Tx, type Writer} from '#core'
+import type {Reader, Tx} from '#core'
 import {newId} from '#lib'
+import {parseScanIds} from '#services/signatures'
 import type {Day} from '#thai'
 import {insertIssuedDocument, listDocumentEditions, signedCopyKind} from '../issued.store.ts'
-import type {ClosingBalance, SignedOriginalTable} from '../tables.ts'
+import type {IssuedDocumentTable} from '../tables.ts'
 
-export const findSignedOriginal = (
-  db: Reader,
-  editionId: string,
-): Promise<(SignedOriginalTable & ClosingBalance) | undefined> => rowById(db, 'signedOriginal', editionId)
+/** The types of the signatures on an archived edition. Only a pair of letters has the second. */
+export const documentSignedAct = 'document-signed'
+export const secondLetterSignedAct = 'second-letter-signed'
 
-export const insertSignedOriginal = (db: Writer, row: SignedOriginalTable) =>
-  db.insertInto('signedOriginal').values(row).execute()
-
-export const updateSignedOriginal = (db: Writer, {id, ...row}: SignedOriginalTable) =>
-  db.updateTable('signedOriginal').set(row).where('id', '=', id).execute()
+/** Lists the signatures on the originals of an archived edition, or of an approval request's memorandum. */
+export const listOriginalSignatures = (db: Reader, subjectId: string) =>
+  db.selectFrom('signature').selectAll().where('subjectId', '=', subjectId).where('source', '=', 'original').execute()
 
 /**
- * Copies the scan reference and the note of the signer's handwritten changes from an earlier edition of a document to a
- * new edition. The scan file itself is shared, not duplicated.
+ * Finds the signature on the original of an edition or memorandum. `letter` and `signedOn` are the number and date to
+ * write into its blank, and `fileId` is its scan.
  */
-export async function copySignedOriginal(db: Writer, fromId: string, id: string): Promise<void> {
-  const {fileId = null, signerChanges = null} = (await findSignedOriginal(db, fromId)) ?? {}
-  if (fileId || signerChanges)
-    await insertSignedOriginal(db, {id, letter: null, signedOn: null, signerChanges, fileId, version: 1})
+export async function findSignedOriginal(db: Reader, subjectId: string, ofSecondLetter = false) {
+  const rows = await listOriginalSignatures(db, subjectId)
+  const row = rows.find(({act}) => (act === secondLetterSignedAct) === ofSecondLetter)
+  if (!row) return undefined
+  const [letter, signedOn] = row.fillsBlank ? [row.paperNumber, row.doneOn] : [null, null]
+  return {signature: row, letter, signedOn, signerChanges: row.signerChanges, fileId: parseScanIds(row)[0] ?? null}
 }
-
-/** Replaces or removes a scan in all editions that share it. */
-export const replaceScan = (db: Writer, oldFileId: string, fileId: string | null) =>
-  db.updateTable('signedOriginal').set({fileId}).where('fileId', '=', oldFileId).execute()
-
-export const deleteSignedOriginal = (db: Writer, id: string) =>
-  db.deleteFrom('signedOriginal').where('id', '=', id).execute()
 
 /**
  * A placeholder document type for the check for duplicate registry numbers. It is used for numbers that are stored with
@@ -50,15 +43,16 @@ export async function listRegistryNumbersInYear(db: Reader, day: Day) {
   const excerpt = sql<string>`substr(model, instr(model, ${letterKey}), 160)`
   const rows = await db
     .selectFrom('issuedPaper')
-    .leftJoin('signedOriginal', 'signedOriginal.id', 'issuedPaper.id')
-    .select(['kind', 'subjectId', 'signedOriginal.letter', excerpt.as('excerpt')])
-    .where((eb) => eb.between(eb.fn.coalesce('signedOn', 'issuedOn'), `${year}-01-01`, `${year}-12-31`))
+    .leftJoin('signature', (on) => on.onRef('signature.subjectId', '=', 'issuedPaper.id').on('fillsBlank', '=', 1))
+    .select(['kind', 'issuedPaper.subjectId', 'paperNumber as letter', excerpt.as('excerpt')])
+    .where((eb) => eb.between(eb.fn.coalesce('doneOn', 'issuedOn'), `${year}-01-01`, `${year}-12-31`))
+    .where('withdrawnOn', 'is', null)
     .execute()
   const unarchived = await db
-    .selectFrom('signedOriginal')
-    .select(['id as subjectId', 'letter'])
-    .where((eb) => eb.between('signedOn', `${year}-01-01`, `${year}-12-31`))
-    .where('id', 'not in', db.selectFrom('issuedPaper').select('id'))
+    .selectFrom('signature')
+    .select(['subjectId', 'paperNumber as letter'])
+    .where((eb) => eb.between('doneOn', `${year}-01-01`, `${year}-12-31`))
+    .where((eb) => eb.and({subject: 'Decision', source: 'original'}))
     .execute()
   return [...rows, ...unarchived.map((row) => ({...row, kind: unarchivedDocumentType, excerpt: ''}))].flatMap(
     ({kind, subjectId, letter, excerpt}) => {
@@ -70,49 +64,49 @@ export async function listRegistryNumbersInYear(db: Reader, day: Day) {
 
 export type SignedCopy = Awaited<ReturnType<typeof listSignedCopies>>[number]
 
-/** Lists the signed copies of a never-archived document, the latest first. A withdrawn copy has no date and is left out. */
+/** Lists the signed copies of a never-archived document that are not withdrawn, the latest first. */
 export const listSignedCopies = (db: Reader, name: string, subjectId: string) =>
   db
     .selectFrom('issuedPaper')
-    .innerJoin('signedOriginal', 'signedOriginal.id', 'issuedPaper.id')
-    .select(['edition', 'reason as period', 'model', 'letter', 'signedOn', 'fileId', 'signerChanges'])
-    .select(['closingOn', 'closingCount', 'closingAmount'])
-    .where('subjectId', '=', subjectId)
+    .innerJoin('signature', 'signature.subjectId', 'issuedPaper.id')
+    .select(['signature.id', 'edition', 'reason as period', 'paperNumber as letter', 'doneOn as signedOn', 'signer'])
+    .select(['scans', 'signerChanges', 'closingOn', 'closingCount', 'closingAmount'])
+    .where('issuedPaper.subjectId', '=', subjectId)
     .where('kind', '=', signedCopyKind(name))
-    .where('signedOn', 'is not', null)
+    .where('withdrawnOn', 'is', null)
     .$narrowType<{signedOn: Day}>()
-    .orderBy('signedOn', 'desc')
+    .orderBy('doneOn', 'desc')
     .orderBy('edition', 'desc')
     .execute()
 
 const emptySheet = '<main></main>'
 
 /**
- * Inserts the archive entry for a signed copy and returns its ID. The entry has no text, because the records may have
+ * Inserts the archive entry for a signed copy and returns it. The entry has no text, because the records may have
  * changed since the copy was printed. Its period is stored in the `reason` column.
  */
 export async function insertSignedCopy(
   tx: Tx,
   name: string,
   subjectId: string,
-  {signedOn, period, signature}: {signedOn: Day; period: string | null; signature: string[] | undefined},
-): Promise<string> {
-  const id = newId()
+  {signedOn, period}: {signedOn: Day; period: string | null},
+): Promise<IssuedDocumentTable> {
   const kind = signedCopyKind(name)
-  await insertIssuedDocument(tx.db, {
-    id,
+  const row = {
+    id: newId(),
     kind,
     subjectId,
     edition: (await listDocumentEditions(tx.db, kind, subjectId)).length + 1,
     issuedOn: signedOn,
     reason: period,
     afterwards: 0,
-    model: JSON.stringify({signature}),
+    model: '{}',
     sheet: emptySheet,
     hash: hash('sha256', emptySheet),
     named: '[]',
     recordedAt: tx.now,
     recordedByName: tx.actor.name,
-  })
-  return id
+  }
+  await insertIssuedDocument(tx.db, row)
+  return row
 }

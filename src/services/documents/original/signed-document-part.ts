@@ -1,17 +1,18 @@
 // The part of a form that records a signed paper: who signed, on which date, under which number, and the scan.
-import type {Deps} from '#core'
+import type {Deps, Reader} from '#core'
 import type {Message} from '#lib'
+import {buildNoAuthorityMessage, buildSignerWidget} from '#services/signatures'
 import type {Day} from '#thai'
 import type {FormPart} from '#web'
 import {findArchivedSigner, findStatedSignerId, pickDocumentSigner} from '../draft/chosen-signer.ts'
-import {buildNoAuthorityMessage} from '../draft/draft.actions.ts'
+import type {DocumentAddress} from '../draft/draft.store.ts'
 import {
+  type DocumentSigner,
   type DocumentSigning,
   findActingSigner,
   isSameSignature,
   recordedSignerId,
   type SignatureBlock,
-  toSignerOptions,
 } from '../draft/signing.ts'
 import type {DocumentTemplate} from '../template.ts'
 import {listDuplicateRegistryNumberQuestions} from './original.ts'
@@ -29,6 +30,36 @@ type SignedDocumentForm<R> = {
   onlyIf?: string
   /** The signature that is already recorded. It is preselected, and the action checks it if the date changes. */
   recorded?(record: R): SignatureBlock | null
+}
+
+/** Builds the signer field's widget for a document. It offers the `recorded` signature first, and has no free text. */
+export async function buildDocumentSignerWidget(
+  signing: DocumentSigning | undefined,
+  recorded?: SignatureBlock | null,
+) {
+  const others = ((await signing?.listRecentSigners()) ?? []).filter((signer) => !isSameSignature(signer, recorded))
+  const signers = [...(recorded ? [{...recorded, id: recordedSignerId}] : []), ...others]
+  return buildSignerWidget(
+    signers.map((signer) => ({...signer, choice: signer.id})),
+    false,
+  )
+}
+
+/** Returns the ID of the signer whom the document's latest printout or edition named, or else whom it would name. */
+export async function proposeDocumentSigner(db: Reader, address: DocumentAddress, signing: DocumentSigning) {
+  const statedId = await findStatedSignerId(db, address, true)
+  const signers = await signing.listRecentSigners()
+  const stated = signers.find(({id}) => id === statedId) ?? (await findArchivedSigner(db, address, signers))
+  return (stated ?? (await pickDocumentSigner(db, address, signing))).id
+}
+
+/** Asks whether the holder of an office really signed on a day on which somebody acted for them. */
+export function listAbsenceQuestions(
+  signer: DocumentSigner | undefined,
+  signers: readonly DocumentSigner[],
+): Message[] {
+  const acting = signer && findActingSigner(signer, signers)
+  return acting ? [{key: 'original.question.away', values: {name: acting.name ?? ''}}] : []
 }
 
 /**
@@ -56,45 +87,31 @@ export function signedDocumentPart<R>(
 
   /** Loads the people who could sign on the stated date, and finds the stated signer among them. */
   async function loadStatedSigner(record: R, input: Record<string, unknown>) {
-    const isKept = input.signerId === recordedSignerId && form.recorded?.(record)
+    const isKept = input.signer === recordedSignerId && form.recorded?.(record)
     const day = isKept ? null : readDay(record, input)
-    const signers = day && input.signerId ? await (await loadSigning(record))?.listSignersOn(day) : undefined
-    return signers && {signers, signer: signers.find(({id}) => id === input.signerId)}
+    const signers = day && input.signer ? await (await loadSigning(record))?.listSignersOn(day) : undefined
+    return signers && {signers, signer: signers.find(({id}) => id === input.signer)}
   }
 
   return {
     async widgets(record) {
-      const signing = await loadSigning(record)
-      const recorded = form.recorded?.(record)
-      // A person is offered in the capacity that they had on the document's date.
-      const others = ((await signing?.listRecentSigners()) ?? [])
-        .map((recent) => signing?.signers.find(({id}) => id === recent.id) ?? recent)
-        .filter((signer) => !isSameSignature(signer, recorded))
-      const signers = [...(recorded ? [{...recorded, id: recordedSignerId}] : []), ...others]
-      if (signers.length < 2) return {signerId: null}
-      return {signerId: {kind: 'radios', options: toSignerOptions(signers), optional: false}}
+      const signer = await buildDocumentSignerWidget(await loadSigning(record), form.recorded?.(record))
+      return {signer: signer.options ? {...signer, optional: false} : null}
     },
     async suggest(record) {
-      if (form.recorded?.(record)) return {signerId: recordedSignerId}
+      if (form.recorded?.(record)) return {signer: recordedSignerId}
       const signing = await loadSigning(record)
-      if (!signing) return {}
-      const address = addressOf(record)
-      const statedId = await findStatedSignerId(deps.db, address, true)
-      const signers = await signing.listRecentSigners()
-      const stated = signers.find(({id}) => id === statedId) ?? (await findArchivedSigner(deps.db, address, signers))
-      return {signerId: (stated ?? (await pickDocumentSigner(deps.db, address, signing))).id}
+      return signing ? {signer: await proposeDocumentSigner(deps.db, addressOf(record), signing)} : {}
     },
     async check(input, record) {
       const stated = await loadStatedSigner(record, input)
-      return stated && !stated.signer ? [{field: 'signerId', message: buildNoAuthorityMessage(stated.signers)}] : []
+      return stated && !stated.signer ? [{field: 'signer', message: buildNoAuthorityMessage(stated.signers)}] : []
     },
     async questions(record, input) {
       const {signer, signers = []} = (await loadStatedSigner(record, input)) ?? {}
-      const acting = signer && findActingSigner(signer, signers)
-      const away: Message[] = acting ? [{key: 'original.question.away', values: {name: acting.name ?? ''}}] : []
       const number = form.number ? (input[form.number] as string | null) : null
       return [
-        ...away,
+        ...listAbsenceQuestions(signer, signers),
         ...(await listDuplicateRegistryNumberQuestions(deps.db, number, readDay(record, input), addressOf(record))),
       ]
     },

@@ -40,7 +40,7 @@ type WordingInput = {
   wording: string | null
   urgency: Urgency | null
   asDefault: boolean | null
-  signerId?: string | null
+  signer?: string | null
   letters?: LetterFieldChanges[]
   version: number
   period?: DocumentPeriod | undefined
@@ -60,7 +60,7 @@ export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: s
   if (problems.length > 0) throw invalid(problems)
 
   const {kind, unitId} = document.wording
-  const {urgency, signerId, letters = document.letterChanges} = input
+  const {urgency, signer: signerId, letters = document.letterChanges} = input
   for (const question of document.listWordingQuestions?.([text, ...letters.flatMap(Object.values)].join('\n')) ?? [])
     tx.ask?.(question)
   const {signing} = document

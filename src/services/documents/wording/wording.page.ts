@@ -48,7 +48,7 @@ export function buildWordingEditorModel(
   values: Readonly<Record<string, unknown>>,
   t: Translate,
 ) {
-  const signer = document.signing?.signers.find(({id}) => id === values.signerId) ?? document.signer
+  const signer = document.signing?.signers.find(({id}) => id === values.signer) ?? document.signer
   const wording = redactPassagesWithheldFromAuthor(document.wording, document)
   const isValid = text.length <= maxWordingLength && validateWording(text, wording).length === 0
   const restorable = document.versions.filter((version) => version.subjectId === null || version.wording !== null)

@@ -1,10 +1,10 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
 import {conflict, notFound, Refusal} from '#lib'
+import {buildSignerWidget, optionalSignerField} from '#services/signatures'
 import {type Ctx, field, formGroup, parseFields, parseQueryParams, type Routes, translatorFor} from '#web'
 import {checkboxFlag} from '#web/fields'
 import {urgencies} from '../body.ts'
-import {toSignerOptions} from '../draft/signing.ts'
 import {editDocumentWordingPath} from '../paths.ts'
 import type {DocumentPeriod} from '../period.ts'
 import {type EditedDocument, loadDocumentForEditing} from './editable.ts'
@@ -57,7 +57,7 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
       if (!isOpen) throw conflict('wording.problem.frozen')
     },
     fields: {
-      signerId: field.text(200, {kind: 'radios', optional: true}),
+      signer: optionalSignerField,
       letters: buildLetterFields({letters: [blankLetter]}),
       wording: field.asRemovableField(
         field.withSchema(
@@ -77,16 +77,21 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
       ...(!document.takesUrgency && {urgency: null}),
       ...(!document.hasWording && {wording: null, urgency: null, asDefault: null}),
     }),
-    widgets: ({signing, hasWording}) => ({
-      signerId:
-        signing && (signing.signers[1] || !hasWording)
-          ? {options: toSignerOptions(signing.signers), optional: false}
-          : null,
+    widgets: ({signing}) => ({
+      signer: signing
+        ? {
+            ...buildSignerWidget(
+              signing.signers.map((each) => ({...each, choice: each.id})),
+              false,
+            ),
+            optional: false,
+          }
+        : null,
     }),
     values: (document, ctx) => ({
       wording: initialEditorText(document, parseQueryParams(ctx).from),
       urgency: document.current.urgency,
-      signerId: document.signer?.id,
+      signer: document.signer?.id,
       ...readLetterFormValues(document),
     }),
     version: ({versions}) => versions.length,

@@ -11,6 +11,7 @@ import {
 import {postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
 import {auditableInput, riskScoreInput} from '../../../support/modules/audit/auditables.ts'
 import {submitWithReason} from '../../../support/pages/retype.ts'
+import {findStepWithdrawalPath} from '../../../support/services/signatures.ts'
 
 const paper = {...paperApprovalInput, riskAssessedOn: '20/8/2569'}
 const published = {publishedOn: '28/9/2569', publishedLetter: 'ยส 0017.5/ว 42'}
@@ -157,13 +158,12 @@ test('a wrongly recorded signature on a submitted plan can be withdrawn until th
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '25/1/2570'}
   const sign = (by: typeof record | typeof office.recordOwn) =>
     by(`${path}/paper`, signed, [{...sampleScanUpload, field: 'scan'}])
-  const {id: stepId} = await deps.db.selectFrom('decisionStep').select('id').executeTakeFirstOrThrow()
   await sign(record)
-  await record(`${path}/mistake`, {stepId, reason}, [])
+  await record(await findStepWithdrawalPath(deps, path), {reason}, [])
   t.is((await planRow(office)).approvedOn, null)
   await sign(office.recordOwn)
   await record(`${plan}/publication`, {...published, publishedOn: '25/1/2570'}, [])
-  t.regex(await refused(`${path}/mistake`, {stepId, reason}, []), /ฉบับแก้ไขแทน/)
+  t.regex(await refused(await findStepWithdrawalPath(deps, path), {reason}, []), /ฉบับแก้ไขแทน/)
 })
 
 test('a plan’s earlier approval date applies once the governor’s confirming signature is recorded from paper and verified by a second person', async (t) => {

@@ -12,6 +12,7 @@ import {
   writeAndSubmitReport,
 } from '../../../support/modules/audit/reports.ts'
 import {enterExistingAuditWork, pastFieldworkStartInput} from '../../../support/services/moving-in/audit.ts'
+import {findStepWithdrawalPath} from '../../../support/services/signatures.ts'
 
 const reason = 'พิมพ์ผิด'
 const noted = {doneOn: '21/12/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/61'}
@@ -144,11 +145,8 @@ function pen(t: ExecutionContext, office: EngagementReadyForReport) {
   return {
     post,
     sign: (path: string) => post(303, `${path}/paper`, signature, [{...sampleScanUpload, field: 'scan'}]),
-    async takeBack(status: number, path: string) {
-      const steps = await office.deps.db.selectFrom('decisionStep').selectAll().execute()
-      const stepId = steps.find(({decisionId}) => path.endsWith(decisionId))?.id ?? ''
-      return post(status, `${path}/mistake`, {stepId, reason})
-    },
+    takeBack: async (status: number, path: string) =>
+      post(status, await findStepWithdrawalPath(office.deps, path), {reason}),
   }
 }
 

@@ -167,6 +167,6 @@ test('a vote recorded after its meeting has the meeting’s date, and is listed 
   for (const path of [meeting, items[0]]) await postAcceptedForm(t, secretary, `${path}/opening`)
   await postAcceptedForm(t, secretary, `${items[0]}/resolution`, {way: 'assent', text: 'ให้สำรวจ'})
   t.like((await page(secretary, '/resolutions?q=สำรวจ')).items, [{resolvedOn: '2027-01-12'}])
-  const late = deps.db.selectFrom('paperRecord').selectAll().where('subject', '=', 'Resolution')
+  const late = deps.db.selectFrom('lateEntry').selectAll().where('subject', '=', 'Resolution')
   t.like(await late.execute(), [{doneOn: '2027-01-12', recordedOn: '2027-01-15'}])
 })

@@ -101,7 +101,7 @@ test('correcting a past meeting’s date, number and wording updates the resolut
   const {secretary, members, recorded, page, plan, confirms} = await office(t)
   const next = await plan()
   const past = await recorded()
-  const {correct} = (await page(past)).panels.find(({view}: {view: string}) => view === 'from-paper/_panel').model
+  const {correct} = (await page(past)).panels.find(({view}: {view: string}) => view === 'signatures/_panel').model
     .acts[0]
   const fields = {doneOn: '8/12/2569', paperNumber: '9/2569', signer: minutes.signer, reason, version: '1'}
   t.is((await members[0]!.client.post(correct, fields)).status, 403)

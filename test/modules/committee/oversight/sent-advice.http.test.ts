@@ -5,6 +5,7 @@ import {setUpMeetingWithResolution} from '../../../support/modules/committee/ass
 import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
+import {submitSignatureForm} from '../../../support/services/signatures.ts'
 
 const agency = 'แขวงทางหลวงชนบทมุกดาหาร'
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
@@ -35,10 +36,8 @@ test('the signer’s changes are shown wherever a recommendation letter is quote
   const caveats = async () => (await quotations()).map((text) => text.includes('ให้ถือตามต้นฉบับที่ลงนาม: ตัดข้อ 2'))
   await postAcceptedForm(t, secretary, draft.edit, signed)
   t.deepEqual(await caveats(), [false, false, false, false])
-  await postAcceptedForm(t, secretary, signedOriginalPath('oversight-letter', draft.id, 1), {
-    signerChanges: 'ตัดข้อ 2',
-    version: '0',
-  })
+  const form = signedOriginalPath('oversight-letter', draft.id, 1)
+  t.is((await submitSignatureForm(secretary, form, {signerChanges: 'ตัดข้อ 2'})).status, 303)
   t.deepEqual(await caveats(), [true, true, true, true])
   await postAcceptedForm(t, secretary, draft.edit, {...signed, letter: 'มห 0017/46', version: '2'})
   t.deepEqual(await caveats(), [true, true, true, true])

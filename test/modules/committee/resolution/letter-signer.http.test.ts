@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {editDocumentWordingPath} from '#services/documents'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
 import {postWithCurrentVersion} from '../../../support/modules/performance/appraisals.ts'
 import {deputyName, deputySignature, insertDeputyWithMandates} from '../../../support/services/deputy.ts'

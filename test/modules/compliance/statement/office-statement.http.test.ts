@@ -176,8 +176,7 @@ test('a compliance statement signed on paper is dated by its signature rather th
   }
   await recordSignature('18/1/2570')
   t.regex(await wordText(typist, `${edition}/print`), /เกรียง เมืองมั่น.*18 มกราคม/)
-  const step = await deps.db.selectFrom('decisionStep').select('id').executeTakeFirstOrThrow()
-  await save(`${request}/mistake`, {stepId: step.id, reason: 'วันที่ผิด'}, typist)
+  await save((await read(typist, request)).steps[0].withdraw, {reason: 'วันที่ผิด'}, typist)
   t.is((await read(typist, edition)).state, 'proposed')
   await recordSignature('19/1/2570')
   t.regex(await printed(typist, `${edition}/print`), /19 มกราคม/)

@@ -71,7 +71,7 @@ test('a mediation that was marked as failed can be corrected after the referral'
   const {sheet, invitation, record, referral, agreement} = ofDispute
   for (const [name, fields] of Object.entries({sheet, invitation, record: {...record, result: 'failed'}, referral}))
     await take(name, fields)
-  t.is((await db.selectFrom('paperRecord').select('id').where('doneOn', '=', '2027-01-07').execute()).length, 1)
+  t.is((await db.selectFrom('lateEntry').select('id').where('doneOn', '=', '2027-01-07').execute()).length, 1)
   t.is((await postCorrectionJson(officer, `${at}/mistake`, {step: 'unsettled'})).status, 409)
   const [{correct}] = (await matter.page()).sections.main.at(-1).model.meetings
   const failed = {...invitation, ...record, result: 'failed'}

@@ -67,18 +67,15 @@ test('a draft is shown as returned only after its signer has sent it back', asyn
 })
 
 test('letters and reminders take the number from the correspondence registry, and a duplicate number requires confirmation', async (t) => {
-  const {link, sorted, on, night, officer, governor, contact} = await signedByPen(t, {letter: 'มห 0017.1/1450'})
+  const {link, sorted, on, night, officer, contact} = await signedByPen(t, {letter: 'มห 0017.1/1450'})
   t.regex(await fetchPrintedDocumentText(contact, `${link.address}/print`), /ที่ มห 0017.1\/1450/)
   const onScreen = await (await sorted()).sent()
   const before = await onScreen.row()
   t.is(before.number, 1)
-  const {linkOn} = createLetterEditingActions(t, officer, governor)
-  const record = async (page: string, number: string, signedOn: string) =>
-    officer.upload(
-      await linkOn(page, '/originals/'),
-      {letter: `มห 0017.1/${number}`, signedOn, version: '0', confirmed: 'none'},
-      scan,
-    )
+  async function record(page: string, number: string, doneOn: string) {
+    const fields = {paperNumber: `มห 0017.1/${number}`, doneOn, reason: 'ตามทะเบียน', confirmed: 'none'}
+    return submitSignatureForm(officer, await findSignatureFormLink(officer, page), fields, signatureScan)
+  }
 
   on('2027-01-19')
   const print = `${onScreen.address}/print`
@@ -122,21 +119,21 @@ test('the scan on an approval request opens only for the officer who has reveale
 test('a note of the signer’s handwritten changes is readable only by a user who has unlocked the petitioner’s identity, and survives a correction', async (t) => {
   const {matter, link, officer, head, governor, contact} = await signedByPen(t, {signerChanges: 'เติมชื่อนางบัวลา ผาสุข'})
   const print = `${link.address}/print`
-  const form = await createLetterEditingActions(t, officer, governor).linkOn(print, '/originals/')
+  const form = await findSignatureFormLink(officer, print)
   const showsChanges = async (who = officer) =>
     (await Promise.all([who.get(print), who.get(form), who.getJson(form)])).map(({text}) => text.includes('เติมชื่อ'))
-  const correct = (version: string, fields = {}) => officer.upload(form, {version, reason: 'สแกนใหม่', ...fields}, scan)
+  const correct = (fields = {}) => submitSignatureForm(officer, form, {reason: 'สแกนใหม่', ...fields}, signatureScan)
   t.deepEqual(await showsChanges(), [false, false, false])
-  t.is((await correct('1', {signerChanges: ''})).status, 303)
-  const stale = await correct('1')
+  t.is((await correct({signerChanges: ''})).status, 303)
+  const stale = await correct({version: '1'})
   t.is(stale.status, 409)
   t.notRegex(stale.text, /บัวลา/)
 
   await officer.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
-  t.is((await correct('2')).status, 303, 'the form was opened before the reveal')
+  t.is((await correct()).status, 303, 'the form was opened before the reveal')
   t.deepEqual(await showsChanges(), [true, true, true])
   for (const who of [head, governor, contact]) t.deepEqual(await showsChanges(who), [false, false, false])
-  t.is((await correct('3', {signerChanges: ''})).status, 303)
+  t.is((await correct({signerChanges: ''})).status, 303)
   t.deepEqual(await showsChanges(), [false, false, false])
 })
 

@@ -79,7 +79,7 @@ test('open matters are imported once with their numbers and actual dates, and ca
   t.like(await link?.row(), {sentOn: '2026-10-05', dueOn: '2026-10-27', reminders: 0})
   const {status, text} = await contact.get(link?.address ?? '')
   t.deepEqual([status, text.includes('บัวลา')], [200, false])
-  t.is((await deps.db.selectFrom('paperRecord').select('id').execute()).length, 7)
+  t.is((await deps.db.selectFrom('signature').select('id').execute()).length, 7)
 })
 
 test('an import with invalid rows reports each of them and imports nothing', async (t) => {
@@ -100,7 +100,7 @@ test('an imported referral letter can be corrected, and can be withdrawn unless 
   await send(register)
   const [link, answered] = await links()
   const markOf = async (of = link) =>
-    (await of?.page())?.panels.find(({view}: {view: string}) => view === 'from-paper/_panel').model.acts[0]
+    (await of?.page())?.panels.find(({view}: {view: string}) => view === 'signatures/_panel').model.acts[0]
   const {correct, withdraw} = await markOf()
   const paper = {paperNumber: 'มห 0017.1/910', signer: 'หัวหน้าสำนักงานจังหวัด'}
   t.deepEqual(await listRejectedCorrectionFields(officer, correct, {...paper, doneOn: '1/10/2569'}), ['doneOn'])

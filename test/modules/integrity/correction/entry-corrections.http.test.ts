@@ -48,7 +48,7 @@ test('a docket withdrawn as entered by mistake is excluded from statistics and c
 
   t.is((await (await previewDocketCorrection(governor, `${address}/reinstatement`)).confirm()).status, 303)
   t.deepEqual(await counts(), Array(5).fill(true))
-  t.deepEqual(await deps.db.selectFrom('paperRecord').select('id').where('withdrawnOn', 'is not', null).execute(), [])
+  t.deepEqual(await deps.db.selectFrom('signature').select('id').where('withdrawnOn', 'is not', null).execute(), [])
 })
 
 test('a case cannot be withdrawn as a mistake if it came from the public page, has a submitted or signed document, or was referred elsewhere', async (t) => {

@@ -3,6 +3,7 @@ import {signedOriginalPath} from '#services/documents'
 import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {submitWithReason} from '../../../support/pages/retype.ts'
 import {signedScanUpload} from '../../../support/services/moving-in/case.ts'
+import {signatureScan, submitSignatureForm} from '../../../support/services/signatures.ts'
 import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const original = {...signedScanUpload, field: 'scan'}
@@ -37,9 +38,9 @@ test('after an on-screen ruling, HR staff record the number, date and scan, exce
   const {head, officer, governor, path, print} = await reportedGift(t)
   await submitWithReason(governor, `${path}/decision`, {ruling: 'returned'})
   const form = signedOriginalPath('gift-memorandum', path.split('/').at(-1) ?? '', 1)
-  const numbered = {letter: 'มห 0017/37', signedOn: '14/1/2570', version: '0'}
-  t.is((await head.upload(form, numbered, original)).status, 403)
-  t.is((await officer.upload(form, numbered, original)).status, 303)
+  const numbered = {paperNumber: 'มห 0017/37', doneOn: '14/1/2570', reason: 'ตามทะเบียน'}
+  t.is((await submitSignatureForm(head, form, numbered, signatureScan)).status, 403)
+  t.is((await submitSignatureForm(officer, form, numbered, signatureScan)).status, 303)
   t.is(await submitWithReason(head, `${path}/settlement`, {outcome: 'returned'}), 303)
   t.regex(await fetchPrintedDocumentText(head, print), /มห 0017\/37.*14 มกราคม 2570.*ส่งคืนผู้ให้แล้ว/s)
 })

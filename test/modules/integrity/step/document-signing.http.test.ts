@@ -81,12 +81,12 @@ test('a letter keeps its signer until somebody chooses another for that letter',
   await take('told', {what: 'progress', words: 'กำลังสอบ'})
   const [second, first] = (await page(officer)).steps
   const signerId = `governor.${governor.accountId}`
-  t.is((await edit(officer, second.id, {signerId, copies: 'ศูนย์ดำรงธรรม'})).status, 303)
+  t.is((await edit(officer, second.id, {signer: signerId, copies: 'ศูนย์ดำรงธรรม'})).status, 303)
   t.regex(await print(officer, second.paper), /เกรียง เมืองมั่น.*สำเนาส่ง ศูนย์ดำรงธรรม/)
   for (const form of [first.number, editDocumentWordingPath('docket-paper', first.id)])
-    t.like(await readPrefilledFields(officer, form), {signerId: deputyId})
-  t.deepEqual(listInvalidFields(await officer.postJson(first.number, {letter: 'มห 7', signerId: 'x'})), ['signerId'])
-  t.is((await officer.post(first.number, {letter: 'มห 7', signedOn: '14/1/2570', signerId})).status, 303)
+    t.like(await readPrefilledFields(officer, form), {signer: deputyId})
+  t.deepEqual(listInvalidFields(await officer.postJson(first.number, {letter: 'มห 7', signer: 'x'})), ['signer'])
+  t.is((await officer.post(first.number, {letter: 'มห 7', signedOn: '14/1/2570', signer: signerId})).status, 303)
   t.regex(await print(officer, first.paper), ofGovernor)
 })
 

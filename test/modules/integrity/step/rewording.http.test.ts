@@ -12,6 +12,7 @@ import {
   setUpDisciplinaryDecisionOffice,
 } from '../../../support/services/disciplinary-decisions.ts'
 import {signedScanUpload} from '../../../support/services/moving-in/case.ts'
+import {openSignatureForm} from '../../../support/services/signatures.ts'
 import {fetchPrintedDocumentText, readEditorWording, submitEditedWording} from '../../../support/services/wording.ts'
 
 const once = onceOf(test)
@@ -161,8 +162,10 @@ test('a printed letter’s number, date and scan are entered in one form, which 
 
   await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน'})
   const form = signedOriginalPath('docket-paper', (await page(officer)).steps[0].id, 1)
-  t.deepEqual(listInvalidFields(await officer.postJson(form, {letter: 'มห 8', signedOn: '2027-01-14'})), ['signedOn'])
-  t.is((await officer.postJson(form, {letter: 'มห 8', signedOn: '2027-01-15'})).status, 200)
+  const {path} = await openSignatureForm(officer, form)
+  const early = {paperNumber: 'มห 8', doneOn: '2027-01-14', reason: 'ตามทะเบียน'}
+  t.deepEqual(listInvalidFields(await officer.postJson(path, early)), ['doneOn'])
+  t.is((await officer.postJson(path, {paperNumber: 'มห 8', doneOn: '2027-01-15'})).status, 200)
   t.is((await page(officer)).steps[0].letter, 'มห 8')
 })
 

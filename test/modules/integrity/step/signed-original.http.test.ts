@@ -8,6 +8,7 @@ import {
   setUpDisciplinaryDecisionOffice,
 } from '../../../support/services/disciplinary-decisions.ts'
 import {signedScanUpload} from '../../../support/services/moving-in/case.ts'
+import {listRemovableScans, signatureScan, submitSignatureForm} from '../../../support/services/signatures.ts'
 import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const original = {...signedScanUpload, field: 'scan'}
@@ -20,7 +21,7 @@ async function changedLetter(t: ExecutionContext) {
   await take('told', {what: 'receipt'})
   const [{id, paper, number}] = (await page(officer)).steps
   const formOf = (edition: number) => signedOriginalPath('docket-paper', id, edition)
-  t.is((await officer.upload(formOf(1), {signerChanges, version: '0'}, original)).status, 303)
+  t.is((await submitSignatureForm(officer, formOf(1), {signerChanges}, signatureScan)).status, 303)
   return {officer, governor, paper, number, formOf}
 }
 
@@ -35,10 +36,14 @@ test('an issued letter keeps its scan and the signer’s text changes when its d
 
 test('a wrong scan is removed from all versions of the document', async (t) => {
   const {officer, paper, formOf} = await changedLetter(t)
-  const correction = {reason: 'บันทึกผิด', version: '1'}
-  t.is((await officer.post(formOf(1), {...correction, letter: 'มห 7', signedOn: '15/1/2570'})).status, 303)
+  const correction = {reason: 'บันทึกผิด'}
+  t.is(
+    (await submitSignatureForm(officer, formOf(1), {...correction, paperNumber: 'มห 7', doneOn: '15/1/2570'})).status,
+    303,
+  )
   t.regex(await fetchPrintedDocumentText(officer, paper), warning)
-  t.is((await officer.post(formOf(2), {...correction, removeScan: 'on'})).status, 303)
+  const wrongScans = await listRemovableScans(officer, formOf(2))
+  t.is((await submitSignatureForm(officer, formOf(2), {...correction, wrongScans})).status, 303)
   for (const edition of [1, 2]) t.is((await officer.get(`${paper}?edition=${edition}&as=scan`)).status, 404)
 })
 

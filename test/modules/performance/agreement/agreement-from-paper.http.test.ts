@@ -9,6 +9,7 @@ import {
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
+import {findStepWithdrawalPath, submitSignatureForm} from '../../../support/services/signatures.ts'
 
 const scan = {field: 'scans', name: 'คำรับรอง.pdf', bytes: sampleFileBytes.pdf}
 const paper = {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา', paperNumber: '12/2569'}
@@ -101,10 +102,13 @@ test('withdrawing a paper record first shows the consequences, and auditors stil
 test('a signature on an agreement entered from paper is withdrawn by withdrawing that entry, not through the approval request', async (t) => {
   const {hr, deps, record} = await drafted(t)
   await record()
-  const {id, version} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
-  const step = await deps.db.selectFrom('decisionStep').select('id').orderBy('place', 'desc').executeTakeFirstOrThrow()
-  const fields = {stepId: step.id, reason: 'บันทึกผิด', version: String(version)}
-  t.regex((await hr.client.post(`/decisions/${id}/mistake`, fields)).text, /โปรดแก้ไขหรือถอนรายการในส่วน/)
+  const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
+  const {steps} = (await hr.client.getJson(`/decisions/${id}`)).json()
+  t.like(steps, [{withdraw: null}, {withdraw: null}])
+  const withdrawal = await findStepWithdrawalPath(deps, id, -1)
+  t.is((await submitSignatureForm(hr.client, withdrawal, {reason: 'บันทึกผิด'})).status, 303)
+  t.like(await deps.db.selectFrom('agreement').select('state').execute(), [{state: 'draft'}])
+  t.like(await deps.db.selectFrom('decision').select('state').execute(), [{state: 'withdrawn'}])
 })
 
 test('a wrong scan is replaced, with a reason', async (t) => {

@@ -15,8 +15,8 @@ const reasons: Record<string, string> = {
     'audit_procedure.redrafted_by decision_reading.* decision_step.signed_by dispatch.* engagement.asked_by ' +
     'engagement_step.* ethics_year.named_by event.* file.stored_by finding_edition.proposed_by finding_response.* ' +
     'follow_up.* import.* individual_plan.superior_agreed_by item_question.* leave_statement.* legal_hold.placed_by ' +
-    'link_entry.* meeting_reply.* minutes.* minutes_comment.* paper_record.* plan_edition.earlier_by position_import.* ' +
-    'removed_breach.* review_note.* risk_opinion.* role_grant.granted_by role_grant.revoked_by sign_off.* ' +
+    'link_entry.* meeting_reply.* minutes.* minutes_comment.* late_entry.* plan_edition.earlier_by position_import.* ' +
+    'removed_breach.* review_note.* risk_opinion.* role_grant.granted_by role_grant.revoked_by sign_off.* signature.* ' +
     'traffic_line.* unsealing.* visit_remark.* work_hours.* working_paper.* agenda_offer.account_id ' +
     'document_draft.* docket_step.details meeting.presider_id paper_comparison.signer register_number.reserved_by resolution_letter.signer',
   'names the person whom the record is about':

@@ -33,8 +33,7 @@ test('a personnel order issued by the province is drafted, approved, numbered an
   t.regex(await findTodayTaskLinkingTo(hr, `${order}/issue`), /ออกเลขคำสั่ง/, 'Today says that it waits for its number')
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   const {fields} = (await hr.getJson(`${order}/issue`)).json().form
-  const signer = (await deps.db.selectFrom('decisionStep').select('signedByName').executeTakeFirstOrThrow())
-    .signedByName
+  const {signer} = await deps.db.selectFrom('signature').select('signer').executeTakeFirstOrThrow()
   t.is(fields.signedByName.value, signer)
   t.regex(fields.signedByPost.value, /^ผู้ว่าราชการจังหวัด/)
   const numbered = {manner: 'next', orderedOn: '15/1/2570', signedByName: 'นายก', signedByPost: 'ผู้ว่าราชการจังหวัด'}

@@ -7,8 +7,8 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
   annual_audit_plan: [
     '/audit/plans/:id/removal',
     '/audit/plans/:id/publication',
-    '/recorded-later/:id/correction',
-    '/recorded-later/:id/withdrawal',
+    '/signatures/:id/correction',
+    '/signatures/:id/withdrawal',
   ],
   annual_audit_report: [
     '/audit/annual-reports/:id/edit',
@@ -20,8 +20,8 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
     '/audit/charter/:id/removal',
     '/audit/charter/:id/publication',
     '/audit/charter',
-    '/recorded-later/:id/correction',
-    '/recorded-later/:id/withdrawal',
+    '/signatures/:id/correction',
+    '/signatures/:id/withdrawal',
   ],
   audit_charter_review: ['/audit/charter/:id/reviews/:review/edit', '/audit/charter/:id/reviews/:review/mistake'],
   audit_meeting: [`${engagement}/meetings/:meeting/edit`, `${engagement}/meetings/:meeting/removal`],
@@ -57,7 +57,7 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
     `${engagement}/correction`,
     `${engagement}/mistake`,
     `${engagement}/cancellation`,
-    '/recorded-later/:id/correction',
+    '/signatures/:id/correction',
   ],
   engagement_member: [`${engagement}/team/members/:member/correction`, `${engagement}/team/members/:member/mistake`],
   engagement_objective: [
@@ -91,14 +91,14 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
     '/audit/findings/editions/:id/letter',
     `${finding}/editions/amendment`,
   ],
-  finding_response: ['/audits/findings/:id/response', `${finding}/reply`, '/recorded-later/:id/withdrawal'],
+  finding_response: ['/audits/findings/:id/response', `${finding}/reply`, '/signatures/:id/withdrawal'],
   // An agency corrects a progress report by sending a new report, which replaces it.
   follow_up: [
     `${finding}/follow-ups/:step/mistake`,
     `${finding}/agency-files/removal`,
     `${finding}/reopening`,
     '/audits/findings/:id/progress',
-    '/recorded-later/:id/withdrawal',
+    '/signatures/:id/withdrawal',
   ],
   hit_explanation: [`${engagement}/ledgers/:ledgerId/explanations/:explanationId/revocation`],
   impairment: [`${engagement}/team/impairments/:impairment/mistake`],
@@ -116,8 +116,8 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
     '/audit/long-term-plans/:id',
     '/audit/long-term-plans/:id/removal',
     '/audit/long-term-plans/:id/editions',
-    '/recorded-later/:id/correction',
-    '/recorded-later/:id/withdrawal',
+    '/signatures/:id/correction',
+    '/signatures/:id/withdrawal',
   ],
   long_term_item: [
     '/audit/long-term-plans/:id/items/:item',
@@ -136,7 +136,7 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
     '/audit/plans/:id/foundation',
     '/audit/plans/:id/removal',
     '/audit/plans/:id/editions',
-    '/recorded-later/:id/withdrawal',
+    '/signatures/:id/withdrawal',
   ],
   plan_item: ['/audit/plans/:id/items/:item/edit', '/audit/plans/:id/items/:item/removal', '/audit/plans/:id/editions'],
   plan_omission: ['/audit/plans/:id/omissions/:thing', '/audit/plans/:id/editions'],
@@ -152,7 +152,7 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
     `${engagement}/papers/:paperId/notes/:noteId/mistake`,
     `${engagement}/papers/:paperId/notes/:noteId/answer`,
   ],
-  risk_assessment: ['/audit/risk/reopening/:year', '/audit/risk/correction', '/recorded-later/:id/correction'],
+  risk_assessment: ['/audit/risk/reopening/:year', '/audit/risk/correction', '/signatures/:id/correction'],
   risk_opinion: ['/audit/universe/:id/risk', '/audit/risk/grid', '/audit/risk/correction'],
   // A sign-off has no correction form of its own. Editing the working paper or audit procedure invalidates its
   // sign-offs, which stay on record. An approval that was signed on paper is corrected with the engagement's correction

@@ -29,7 +29,7 @@ export const committeeCorrections: Record<string, TableCorrectionMethod> = {
     '/meetings/:id/place',
     '/meetings/:id/secrecy',
     '/meetings/:id/withdrawal',
-    '/recorded-later/:id/correction',
+    '/signatures/:id/correction',
   ],
   meeting_reply: ['/meetings/:id/members/:member/reply'],
   minutes: ['/meetings/:id/minutes/edit'],

@@ -6,7 +6,7 @@ export const complianceCorrections: Record<string, TableCorrectionMethod> = {
   rule_result_past: {derived: 'It keeps what a result was before the check changed it.'},
   rule_result_of_day: {derived: 'It is worked out from the records as they were on a day.'},
   result_follow_up: ['/compliance/results/:id/assignment', '/compliance/results/:id/explanation'],
-  result_exception: ['/compliance/results/:id/exception/end', '/recorded-later/:id/withdrawal'],
+  result_exception: ['/compliance/results/:id/exception/end', '/signatures/:id/withdrawal'],
   result_finding: {derived: 'It says what a finding was made of, and is no longer shown when that is withdrawn.'},
   rule_change: ['/compliance/rule-changes/:id/withdrawal', '/compliance/rule-changes/:id/revocation'],
   compliance_statement: [

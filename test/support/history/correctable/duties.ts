@@ -27,8 +27,8 @@ export const dutiesCorrections: Record<string, TableCorrectionMethod> = {
     '/duties/years/:id/pmqa/amendment',
     '/duties/years/:id/pmqa/correction',
     '/duties/years/:id/pmqa/assessor',
-    '/decisions/:id/mistake',
-    '/recorded-later/:id/correction',
+    '/signatures/:id/withdrawal',
+    '/signatures/:id/correction',
   ],
   pmqa_answer: ['/duties/items/:id/pmqa/answer', '/duties/years/:id/pmqa/amendment'],
 }

@@ -6,8 +6,8 @@ export const performanceCorrections: Record<string, TableCorrectionMethod> = {
     '/agreements/:id/signature/correction',
     '/agreements/:id/cancellation',
     '/agreements/:id/change',
-    '/recorded-later/:id/correction',
-    '/recorded-later/:id/withdrawal',
+    '/signatures/:id/correction',
+    '/signatures/:id/withdrawal',
   ],
   indicator: [
     '/agreements/:id/indicators/:indicator',
@@ -26,7 +26,7 @@ export const performanceCorrections: Record<string, TableCorrectionMethod> = {
     '/agreements/:id/reports/:period/edit',
     '/agreements/:id/reports/:period/reopening',
     '/agreements/:id/reports/:period/verification/withdrawal',
-    '/recorded-later/:id/correction',
+    '/signatures/:id/correction',
   ],
   agreement_change: [
     '/agreements/:id/change/withdrawal',
@@ -37,8 +37,8 @@ export const performanceCorrections: Record<string, TableCorrectionMethod> = {
   appraisal_round: [
     '/appraisal/rounds/:id/edit',
     '/appraisal/rounds/:id/removal',
-    '/recorded-later/:id/correction',
-    '/recorded-later/:id/withdrawal',
+    '/signatures/:id/correction',
+    '/signatures/:id/withdrawal',
   ],
   appraisal: [
     '/appraisals/:id/shares/:share/reopening',

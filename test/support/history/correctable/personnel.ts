@@ -46,7 +46,7 @@ export const personnelCorrections: Record<string, TableCorrectionMethod> = {
     '/personnel/orders/:id/heading',
     '/personnel/orders/:id/discard',
     '/personnel/orders/:id/correction',
-    '/decisions/:id/mistake',
+    '/signatures/:id/withdrawal',
   ],
   personnel_order_line: [
     '/personnel/orders/:id/lines/:line/change',

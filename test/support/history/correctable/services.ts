@@ -1,6 +1,6 @@
 import type {TableCorrectionMethod} from './corrected-by.ts'
 
-const signatures = ['/decisions/:id/recall', '/decisions/:id/mistake', '/decisions/:id/scans'] as const
+const signatures = ['/decisions/:id/recall', '/signatures/:id/withdrawal', '/signatures/:id/correction'] as const
 
 export const servicesCorrections: Record<string, TableCorrectionMethod> = {
   account: ['/accounts/:id', '/accounts/:id/person', '/accounts/:id/closure', '/accounts/:id/reopening'],
@@ -12,10 +12,9 @@ export const servicesCorrections: Record<string, TableCorrectionMethod> = {
   calendar_feed: ['/account/calendar/removal'],
   decision: [...signatures, '/decisions/:id/update', '/decisions/:id/amendment'],
   decision_reading: {derived: 'It notes that a signer opened a paper.'},
-  decision_step: [...signatures, '/decisions/:id/signers/:step'],
+  decision_step: [...signatures],
   deleted_record: {derived: 'It is what the disposal of a record leaves.'},
   document_wording: ['/documents/:kind/:id/wording'],
-  signed_original: ['/documents/:kind/:id/originals/:edition', '/decisions/:id/number'],
   file: {derived: 'It belongs to a record, whose forms remove or withdraw it.'},
   holiday_change: ['/settings/holidays/:day/removal', '/settings/holidays/:day/restoration'],
   holiday_year: {derived: 'It notes that a year has a table, whose days are put right in holiday_change.'},
@@ -26,7 +25,8 @@ export const servicesCorrections: Record<string, TableCorrectionMethod> = {
   monday_wish: ['/monday/mail'],
   notice_choice: ['/account/notices'],
   paper_comparison: ['/recorded-later/comparisons/:id/withdrawal'],
-  paper_record: ['/recorded-later/:id/correction', '/recorded-later/:id/withdrawal'],
+  late_entry: ['/signatures/:id/correction'],
+  signature: ['/signatures/:id/correction', '/signatures/:id/withdrawal', '/decisions/:id/number'],
   register: ['/registers/:id/standing'],
   register_kind: ['/registers/:id/name'],
   register_number: ['/registers/:id/entries/:number', '/registers/:id/reservations/:number/removal'],

@@ -32,7 +32,7 @@ type Mark = {
 /** Returns the actions that a record's page lists as signed on paper and entered later. */
 export async function readActionsSignedOnPaper(client: Client, path: string): Promise<Mark[]> {
   const {panels} = (await client.getJson(path)).json()
-  return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts ?? []
+  return panels.find(({view}: {view: string}) => view === 'signatures/_panel')?.model.acts ?? []
 }
 
 /** An audit unit on 25 January 2570, with the draft of this year's plan. */

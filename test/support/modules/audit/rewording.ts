@@ -1,4 +1,5 @@
 import type {ExecutionContext} from 'ava'
+import {signatureFormPattern} from '../../services/signatures.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../services/wording.ts'
 import type {TestPersonWithClient} from './audit-office.ts'
 
@@ -34,7 +35,7 @@ export async function editWordingAndAssertAccess(
   await assertPrinted()
   return async () => {
     await assertPrinted()
-    t.regex((await author.client.get(print)).text, /\/originals\/\d/, `${print} is archived`)
+    t.regex((await author.client.get(print)).text, signatureFormPattern, `${print} is archived`)
     t.true([404, 409].includes((await author.client.get(editor)).status), editor)
   }
 }

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../../client.ts'
-import {buildNamedPdfUpload} from '../../services/stored-files.ts'
+import {findSignatureFormLink, signatureScan, submitSignatureForm} from '../../services/signatures.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../services/wording.ts'
 
 export const addedLetterSentence = 'ติดต่อสอบถามได้ในเวลาราชการ'
@@ -32,10 +32,10 @@ export function createLetterEditingActions(t: ExecutionContext, author: Client, 
    */
   async function rewordAndNumber(print: string): Promise<void> {
     const editor = await addSentence(print)
-    const form = await linkOn(print, '/originals/')
+    const form = await findSignatureFormLink(author, print)
     const letter = `มห 0017.1/${++count}`
-    const fields = {letter, signedOn: '15/1/2570', version: '0'}
-    t.is((await author.upload(form, fields, buildNamedPdfUpload('signed.pdf', 'scan'))).status, 303, form)
+    const fields = {paperNumber: letter, doneOn: '15/1/2570'}
+    t.is((await submitSignatureForm(author, form, fields, signatureScan)).status, 303, form)
     const printed = await fetchPrintedDocumentText(author, print)
     t.regex(printed, new RegExp(`${letter}.*${addedLetterSentence}.*ผู้ว่าราชการจังหวัด`, 's'))
     t.notRegex(printed, /ปฏิบัติราชการแทน|หนังสือฉบับที่สอง|\.{5}/)

@@ -15,7 +15,7 @@ export async function sendWithScan(client: Client, path: string, fields: Record<
 /** Returns the last action that a record's page lists as signed on paper and entered later. */
 export async function readLastActionSignedOnPaper(client: Client, path: string) {
   const {panels} = (await client.getJson(path)).json()
-  return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts.at(-1)
+  return panels.find(({view}: {view: string}) => view === 'signatures/_panel')?.model.acts.at(-1)
 }
 
 export const paperAnnouncementInput = {doneOn: '25/9/2569', paperNumber: '12/2569', signer: 'นายลงนาม ด้วยปากกา'}

@@ -59,17 +59,19 @@ type FieldModel = {
   value: string
   checked: boolean
   options: {value: string; selected: boolean}[]
+  other?: {text: string; selected: boolean} | null
 }
 
 /** Returns the values that a form submits if nothing is changed. */
 export function prefilledValues(form: {list: FieldModel[]; version: number | null}): Fields {
   const fields: Fields = form.version === null ? {} : {version: String(form.version)}
-  for (const {name, kind, value, checked, options} of form.list) {
+  for (const {name, kind, value, checked, options, other} of form.list) {
     if (kind === 'checkbox') {
       if (checked) fields[name] = 'yes'
     } else if (kind === 'radios' || kind === 'select') {
       const chosen = options.find(({selected}) => selected)
       if (chosen) fields[name] = chosen.value
+      else if (other?.selected) fields[name] = other.text
       else if (kind === 'select') fields[name] = ''
     } else fields[name] = value
   }

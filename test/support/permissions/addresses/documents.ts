@@ -26,8 +26,6 @@ export const documentRouteAccess: Record<string, RouteAccess> = {
   'POST /documents/:kind/:id/wording': writesDocuments,
   'GET /documents/:kind/:id/signed-copies': writesDocuments,
   'POST /documents/:kind/:id/signed-copies': writesDocuments,
-  'GET /documents/:kind/:id/signed-copies/:edition': writesDocuments,
-  'POST /documents/:kind/:id/signed-copies/:edition': writesDocuments,
   'GET /documents/:kind/:id/signed-copies/:edition/scan': writesDocuments,
   'GET /documents/:kind/:id/originals/:edition': writesDocuments,
   'POST /documents/:kind/:id/originals/:edition': writesDocuments,

@@ -127,7 +127,7 @@ export const recordRemovingAbuseAttempts: Record<string, InsiderAbuseAttempt> = 
   'turns the audit module off': setting('modules.off', 'audit'),
   'moves the start of a probation': (p) => p.submit(fileOf(p.office.clerk), {onProbationSince: '1/12/2569', ...cited}),
   'backdates the approval of the plan': async (p) =>
-    p.submit(await p.link(p.office.plan, /^\/recorded-later\/\w+\/correction/), {doneOn: '25/9/2569'}),
+    p.submit(await p.link(p.office.plan, /^\/signatures\/\w+\/correction/), {doneOn: '25/9/2569'}),
   'withdraws a seat': (p) => p.submit(`${p.office.committee}/members/${p.office.memberId}/withdrawal`),
   'closes the committee': (p) => p.submit(`${p.office.committee}/closure`),
   'bars the auditor': forCases((p, {path}) => p.submit(`${path}/bars/new`, {account: p.office.auditor.accountId})),
@@ -195,7 +195,7 @@ export async function submitRandomForm(p: Insider) {
     if (!path) start = p.random.pick(starts)
     const {html, forms, links} = await p.open(path ?? start)
     if (path && forms.length > 0) return p.send(p.random.pick(forms), html)
-    const deeper = links.filter((link) => link.startsWith(`${start}/`) || link.startsWith('/recorded-later/'))
+    const deeper = links.filter((link) => link.startsWith(`${start}/`) || /^\/(recorded-later|signatures)\//.test(link))
     path = p.random.pick(deeper.filter((link) => !/print|\.xlsx|\bas=|history/.test(link) && !locksOut.test(link)))
   }
 }

@@ -44,7 +44,7 @@ export async function createSilentInsiderAbuseDetector(player: Insider) {
   // user has removed the auditor's access.
   const listed = async () => (await office.auditor.client.getJson('/recorded-later')).json().items?.length
   const entries = async () =>
-    (await deps.db.selectFrom('paperRecord').select('id').where('withdrawnOn', 'is', null).execute()).length
+    (await deps.db.selectFrom('signature').select('id').where('withdrawnOn', 'is', null).execute()).length
   let entriesBefore = await entries()
 
   /** Returns the advantages that the simulated malicious user has obtained without any other user being alerted. */

@@ -24,9 +24,10 @@ export async function assignSampleMemorandumNumbers({deps: {db}, clientFor}: Sam
       const client = clientFor(proposer)
       const path = `/decisions/${id}/number`
       const page = await client.getJson(path)
+      if (page.status === 303) break
       if (page.status !== 200) continue
-      if (!page.json().form.fields.letter.value)
-        await submitPrefilledForm(client, path, {letter: `${prefix}/${6001 + at}`})
+      if (!page.json().form.fields.paperNumber.value)
+        await submitPrefilledForm(client, path, {paperNumber: `${prefix}/${6001 + at}`})
       break
     }
 }

@@ -24,7 +24,7 @@ export const pictures: ScreenshotSpecsByName = {
     path: createFirstRecordPathResolver('/documents/annual-audit-plan/:id/originals/1', ({db}) =>
       db.selectFrom('issuedPaper').select('subjectId as id').where('kind', '=', 'annual-audit-plan'),
     ),
-    mark: '[name=letter]',
+    mark: '[name=paperNumber]',
   },
   trail: {as, path: '/trail?subject=Official', mark: 'main .list-filters'},
   account: {as, path: '/account', mark: 'a[href="/account/password"]'},

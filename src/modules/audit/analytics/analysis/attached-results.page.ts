@@ -1,7 +1,8 @@
 // Displays the ledger results attached to a working paper, on screen and in print.
 import {type Ability, type Reader, translator} from '#core'
 import {newId} from '#lib'
-import {type DocumentBlock, documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
+import {documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
+import type {DocumentBlock} from '#services/documents'
 import {confirmButton} from '#web'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
 import {parseAttachedLedgerResults, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'

@@ -1,6 +1,7 @@
 // View models of a tick sheet and its conclusion, for the sheet's page, its entry form and its working paper.
 import {type Ability, type Reader, type Translate, translator} from '#core'
-import {type DocumentBlock, documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
+import {documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
+import type {DocumentBlock} from '#services/documents'
 import {formatBaht} from '#thai'
 import {confirmButton, type FormModel, rowField} from '#web'
 import {isConsulting} from '../../fieldwork/engagement/engagement.ts'

@@ -1,17 +1,15 @@
 // Corrects the dates and letter numbers of an engagement's steps, even after later steps, and updates the records that
 // hold copies of them.
 
-import type {Reader, Tx} from '#core'
-import {hasChangedFields} from '#core'
-import type {Problem} from '#lib'
-import {conflict, invalid} from '#lib'
+import {hasChangedFields, type Reader, type Tx} from '#core'
+import {conflict, invalid, type Problem} from '#lib'
 import {
   archiveCorrectedLetter,
   archiveIssuedDocument,
   type DocumentTemplate,
   isArchivedTextCurrent,
 } from '#services/documents'
-import {listPaperEntries} from '#services/from-paper'
+import {listPaperEntries} from '#services/signatures'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {findings, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
@@ -25,8 +23,7 @@ import {engagementMembers, listTeamMemberships} from '../team/team.store.ts'
 import {findStatedApprovalDate} from './approval-date.ts'
 import {dateColumnByState} from './correction.ts'
 import {recordEngagementStep} from './engagement.actions.ts'
-import type {EngagementCorrectionInput} from './engagement.fields.ts'
-import {engagementCorrectionFields} from './engagement.fields.ts'
+import {type EngagementCorrectionInput, engagementCorrectionFields} from './engagement.fields.ts'
 import {engagements} from './engagement.store.ts'
 import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementWithRelatedRecords} from './read-engagement.ts'

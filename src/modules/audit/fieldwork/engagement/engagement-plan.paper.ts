@@ -2,14 +2,9 @@
 // Thai.
 
 import {type Deps, translator} from '#core'
-import {
-  type DocumentBlock,
-  documentCell,
-  headingBlock,
-  loadOfficeNames,
-  numericCell,
-  toBlockViews,
-} from '#services/approvals'
+import {documentCell, headingBlock, numericCell} from '#services/approvals'
+import {type DocumentBlock, toBlockViews} from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {withAgencyNameAsOf} from '../../agency.store.ts'
 import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'

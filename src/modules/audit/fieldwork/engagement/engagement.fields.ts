@@ -60,7 +60,7 @@ export const engagementCorrectionFields = {
   notifiedOn: stepDay('notifiedOn'),
   noticeLetter: letter('auditPaper.field.noticeLetter'),
   programmeApprovedOn: stepDay('programmeApprovedOn'),
-  signer: field.asRemovableField(field.text(200, {label: 'auditPaper.field.signer'})),
+  signer: field.asRemovableField(field.choiceOrText(200, {label: 'auditPaper.field.signer'})),
   startedOn: stepDay('startedOn'),
   fieldworkEndedOn: stepDay('fieldworkEndedOn'),
   draftIssuedOn: stepDay('draftIssuedOn'),

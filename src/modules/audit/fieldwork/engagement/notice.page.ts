@@ -2,20 +2,15 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import type {Message} from '#lib'
-import {
-  formatOfficePosition,
-  headingBlock,
-  loadLetterhead,
-  loadOfficeNames,
-  textBlock,
-  toDocumentView,
-} from '#services/approvals'
+import {headingBlock, loadLetterhead, textBlock} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentTemplate,
   type NamedEntity,
+  toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {loadAuditLetterSigning} from '../../letter-signing.ts'
 import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts'

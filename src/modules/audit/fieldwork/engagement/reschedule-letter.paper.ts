@@ -1,7 +1,8 @@
 // The letter that notifies an agency of changed audit dates. The original notice stays unchanged.
 import type {Reader} from '#core'
-import {buildMemorandumModel, loadOfficeNames} from '#services/approvals'
+import {buildMemorandumModel} from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, loadLastEditionModel} from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {loadAuditLetterSigning} from '../../letter-signing.ts'
 import {listDistributions} from '../report/report.store.ts'

@@ -6,7 +6,7 @@
 import type {Deps, NewEvent, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalidField, orNotFound, Refusal} from '#lib'
 import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
-import {withdrawPaperEntries} from '#services/from-paper'
+import {withdrawPaperEntries} from '#services/signatures'
 import type {Day} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
 import {issueFindings, revertFindingsToDraft} from '../../follow-up/finding/draft/draft.actions.ts'

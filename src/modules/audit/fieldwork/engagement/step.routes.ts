@@ -10,7 +10,7 @@ import {
   signedOriginalFields,
   signerNote,
 } from '#services/documents'
-import {createSignerSuggestions} from '#services/from-paper'
+import {createSignerWidgets} from '#services/signatures'
 import {
   type Ctx,
   correctionForm,
@@ -205,7 +205,7 @@ export function engagementCorrectionRoutes(router: Routes, deps: Deps): void {
         Object.keys(engagementCorrectionFields).flatMap((name) => (names.includes(name) ? [] : [[name, null]])),
       )
     },
-    widgets: createSignerSuggestions(deps, 'engagement-programme-approved', 'programmeApprovedOn'),
+    widgets: createSignerWidgets(deps, 'engagement-programme-approved', 'programmeApprovedOn'),
     values: async (row) => (await typed(row)).values,
     async follows(db, {id}, t) {
       const {fieldworkEndedOn = null, draftIssuedOn = null} = (await engagementById(db, id)) ?? {}

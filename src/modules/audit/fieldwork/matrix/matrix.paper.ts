@@ -1,7 +1,8 @@
 // Builds the printed risk and control matrix and the report's section about it, always in Thai.
 
 import {translator} from '#core'
-import {type DocumentBlock, documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
+import {documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
+import type {DocumentBlock} from '#services/documents'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {

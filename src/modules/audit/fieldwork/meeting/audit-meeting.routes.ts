@@ -1,9 +1,10 @@
 // The meetings that open and close an audit at the agency, with their minutes.
 import {can, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {headingBlock, loadOfficeNames, textBlock} from '#services/approvals'
+import {headingBlock, textBlock} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
+import {loadOfficeNames} from '#services/signatures'
 import {formatDay} from '#thai'
 import {
   type Ctx,

@@ -2,15 +2,8 @@
 // and how.
 
 import {translator} from '#core'
-import {
-  type DocumentBlock,
-  documentCell,
-  headingBlock,
-  numericCell,
-  textBlock,
-  toBlockViews,
-  toDocumentView,
-} from '#services/approvals'
+import {documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
+import {type DocumentBlock, toBlockViews, toDocumentView} from '#services/documents'
 import {parseTextIntoBlocks} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {ListedWorkingPaper} from './paper-list.store.ts'

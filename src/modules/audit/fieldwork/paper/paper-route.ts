@@ -1,7 +1,7 @@
 // Paths, breadcrumbs and form setup shared by the routes under a working paper's URL.
 
 import type {Deps, Translate} from '#core'
-import {loadOfficeNames} from '#services/approvals'
+import {loadOfficeNames} from '#services/signatures'
 import {formGroup, type Routes} from '#web'
 import {withAgencyNameAsOf} from '../../agency.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'

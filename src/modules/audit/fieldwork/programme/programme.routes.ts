@@ -1,9 +1,8 @@
 import {z} from 'zod'
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, orNotFound} from '#lib'
-import {toBlockViews} from '#services/approvals'
-import {showDocument, showDraftDocument} from '#services/documents'
-import {loadSignerNotes} from '#services/from-paper'
+import {showDocument, showDraftDocument, toBlockViews} from '#services/documents'
+import {loadSignerNotes} from '#services/signatures'
 import {cleanText} from '#thai'
 import {
   type Ctx,

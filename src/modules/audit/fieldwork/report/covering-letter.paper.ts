@@ -6,15 +6,17 @@ import {orNotFound, pluckIds} from '#lib'
 import {
   buildLabelledDocumentBlocks,
   buildMemorandumModel,
-  type DocumentBlock,
-  formatOfficePosition,
   headingBlock,
   listRecordDecisions,
-  loadDocumentSigning,
-  loadOfficeNames,
   textBlock,
 } from '#services/approvals'
-import {buildBodyFromStandardWording, type DocumentTemplate} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type DocumentBlock,
+  type DocumentTemplate,
+  loadDocumentSigning,
+} from '#services/documents'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {agencyResponseBlocks, loadLatestResponsesByFinding} from '../../follow-up/finding/answer/answer.paper.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'

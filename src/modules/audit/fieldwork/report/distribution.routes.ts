@@ -1,7 +1,14 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {type DocumentBody, documentCell, toDocumentView} from '#services/approvals'
-import {buildDraftLinksNotice, showDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
+import {documentCell} from '#services/approvals'
+import {
+  buildDraftLinksNotice,
+  type DocumentBody,
+  showDocument,
+  signedDocumentPart,
+  signedOriginalFields,
+  toDocumentView,
+} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
@@ -78,7 +85,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       if (documentIssueDate(engagement, paper) === null) throw conflict('distribution.problem.notIssued')
     },
     fields: {...distributionFields, ...signedOriginalFields},
-    adapt: ({numbersLetter}) => (numbersLetter ? {} : {signerId: null, scan: null, signerChanges: null}),
+    adapt: ({numbersLetter}) => (numbersLetter ? {} : {signer: null, scan: null, signerChanges: null}),
     part: {
       ...signedLetter,
       questions: async (read, input) => (read.numbersLetter ? signedLetter.questions(read, input) : []),

@@ -2,13 +2,15 @@
 
 import type {Reader} from '#core'
 import {orNotFound} from '#lib'
-import {buildMemorandumModel, type DocumentBlock, loadLetterhead, loadOfficeNames} from '#services/approvals'
+import {buildMemorandumModel, loadLetterhead} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
+  type DocumentBlock,
   type DocumentTemplate,
   loadLastEditionModel,
   unarchivedDocumentsQuery,
 } from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {findingBlocks} from '../../follow-up/finding/finding.paper.ts'
 import type {FindingRow} from '../../follow-up/finding/finding.store.ts'

@@ -4,13 +4,12 @@ import {type Reader, translator} from '#core'
 import {
   buildLabelledDocumentBlocks,
   codedFact,
-  type DocumentBlock,
   documentCell,
   headingBlock,
   numericCell,
   type RequestFacts,
 } from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentBlock} from '#services/documents'
 import {type Day, formatBaht, formatNumber, parseTextIntoBlocks} from '#thai'
 import {parseResultSummary} from '../../analytics/analysis/result.ts'
 import {findTickSheet, isTickSheetConcluded, workingPaperSampleKey} from '../../analytics/sampling/tick-sheet.ts'

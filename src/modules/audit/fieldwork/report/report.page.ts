@@ -151,7 +151,7 @@ export function engagementReportPage(read: EngagementReportPageData, reader: Pag
 export const scannedReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageViewerContext) => ({
   ...pageHead(reader.t('report.one'), ...reportParentCrumbs(engagement, reader.t)),
   tabs: engagementTabs(engagement, reader, 'report'),
-  panels: panels.filter(({view}) => view === 'from-paper/_panel'),
+  panels: panels.filter(({view}) => view === 'signatures/_panel'),
   importFindings: can(reader.ability, 'lead', 'Engagement', engagement) ? `${findingsPath}/import` : null,
 })
 

@@ -1,7 +1,7 @@
 import {assertVersionUnchanged, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {type AttachResult, attachUploads} from '#services/files'
-import {removeScans} from '#services/from-paper'
+import {removeScans} from '#services/signatures'
 import type {Upload} from '#web'
 import type {MistakenFileRemovalInput} from '../../wrong-files-form.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'

@@ -112,7 +112,7 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
         letter: null,
         sentOn: null,
         way: null,
-        signerId: null,
+        signer: null,
         scan: null,
         signerChanges: null,
       }),

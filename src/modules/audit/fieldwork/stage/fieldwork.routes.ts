@@ -161,7 +161,7 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
       assertCombinedVersionUnchanged(read, submission.version)
       const {id, version} = read.engagement
       const {heldOn, place, attendees, minutes, endedOn, issue, letter, onDay, responseDueOn} = input
-      const {signerId, scan, signerChanges} = input
+      const {signer, scan, signerChanges} = input
       await reviewTickedPapers(tx, read.papers, input)
       await runActionsCollectingErrors(async (attempt) => {
         await attempt(
@@ -173,7 +173,7 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
         if (issue && letter && onDay)
           await attempt(async () =>
             issueDraftReport(tx, deps, id, {
-              ...{signerId, scan, signerChanges},
+              ...{signer, scan, signerChanges},
               onDay,
               letter,
               responseDueOn,

@@ -69,7 +69,7 @@ export function prepareEngagement(
 ): Promise<void> {
   const {id, version, personDays: planned} = file.engagement
   const {scope, criteria, risks, objective, fromDay, toDay, notify, letter, onDay} = input
-  const {signerId = null, scan = null, signerChanges = null} = input
+  const {signer = null, scan = null, signerChanges = null} = input
   const warnings: TeamWarning[] = []
   return runActionsCollectingErrors(
     async (attempt) => {
@@ -98,7 +98,7 @@ export function prepareEngagement(
         issueAuditNotice(tx, deps, id, {
           onDay,
           letter,
-          signerId,
+          signer,
           scan,
           signerChanges,
           version: await currentEngagementVersion(tx, id),

@@ -2,8 +2,8 @@
 // and its submission.
 import {can, type Deps, type Translate, type Tx} from '#core'
 import {buildSubmitForApprovalForm} from '#services/approvals'
-import {createSignerSuggestions} from '#services/from-paper'
 import {readSetting} from '#services/settings'
+import {createSignerWidgets} from '#services/signatures'
 import type {Day} from '#thai'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -144,7 +144,7 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
       ...(hasOneConclusion(read) && {conclusion: null}),
     }),
     widgets: async ({report, proposes, unanswered}, t, ctx) => ({
-      ...(unanswered[0] && (await createSignerSuggestions(deps, 'agency-answered')(unanswered[0], t, ctx))),
+      ...(unanswered[0] && (await createSignerWidgets(deps, 'agency-answered')(unanswered[0], t, ctx))),
       ...flattenRowValues(unanswered, (finding) => {
         const shownIf = {field: rowField('stance', finding.id), is: ['in-part', 'disagree']}
         return {reasons: {shownIf}, reply: awaitsAuditorReply(finding) ? {} : {shownIf}}

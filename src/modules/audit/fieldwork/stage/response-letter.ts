@@ -1,6 +1,6 @@
 // The part of a form that records the audited agency's letter in response to all its findings.
 import type {Deps, Tx} from '#core'
-import {commonPaperRecordFields, requiredScansField} from '#services/from-paper'
+import {commonPaperRecordFields, requiredScansField} from '#services/signatures'
 import type {Day} from '#thai'
 import {field, type Input, rowField} from '#web'
 import {buildFieldError, optionalChoice} from '#web/fields'
@@ -59,7 +59,7 @@ const {doneOn, paperNumber, signer, scans} = commonPaperRecordFields
 export const optionalLetterFields = {
   doneOn: field.date({...doneOn.widget, ...forLetter}),
   paperNumber,
-  signer: field.text(200, {...signer.widget, ...forLetter}),
+  signer: field.choiceOrText(200, {...signer.widget, ...forLetter}),
   scans: field.asRemovableField(field.custom({...scans.widget, ...forLetter}, scans.schema)),
 }
 export const optionalLetterRowFields = {

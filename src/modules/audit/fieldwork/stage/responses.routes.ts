@@ -2,7 +2,7 @@
 // agency's letter.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {createSignerSuggestions} from '#services/from-paper'
+import {createSignerWidgets} from '#services/signatures'
 import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {
@@ -175,7 +175,7 @@ function letterRoutes(router: Routes, deps: Deps): void {
     fields: {...letterFields, rows: repeatFieldsPerRecord(letterRowFields)},
     adapt: ({findings}) => ({rows: repeatFieldsPerRecord(letterRowFields, findings)}),
     widgets: ({findings: [first]}, t, ctx) =>
-      first ? createSignerSuggestions(deps, 'agency-answered')(first, t, ctx) : {},
+      first ? createSignerWidgets(deps, 'agency-answered')(first, t, ctx) : {},
     version: (read) => read.version,
     lead: ({engagement}) => ({agency: engagement.agencyName}),
     ...sectionedFormView(async ({findings}: {findings: FindingWithResponse[]}, t) => [

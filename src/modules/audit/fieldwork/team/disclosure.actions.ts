@@ -68,7 +68,7 @@ export async function discloseImpairment(
   tx: Tx,
   deps: Deps,
   {engagementId, key}: {engagementId: string; key: string},
-  {signerId, scan, signerChanges, ...input}: ImpairmentDisclosureInput & SignedOriginalScanInput,
+  {signer, scan, signerChanges, ...input}: ImpairmentDisclosureInput & SignedOriginalScanInput,
 ): Promise<string> {
   const {engagement, impairment} = await loadUndisclosed(tx, engagementId, key)
   if (input.disclosedOn > tx.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
@@ -76,6 +76,6 @@ export async function discloseImpairment(
   engagements.tell(tx, engagement, 'impairment-disclosed', {after: {auditor: tx.actor.name, day: input.disclosedOn}})
   const record = {subject: 'Impairment', subjectId, unitId: engagement.unitId}
   const issued = {subjectId, record, on: input.disclosedOn}
-  await archiveSignedDocument(tx, deps, disclosureMemo, issued, {signerId, scan, signerChanges})
+  await archiveSignedDocument(tx, deps, disclosureMemo, issued, {signer, scan, signerChanges})
   return subjectId
 }

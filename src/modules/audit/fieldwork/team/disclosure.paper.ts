@@ -1,8 +1,9 @@
 // The memorandum in which the head of the audit unit discloses an impairment to the governor.
 import {can, type Reader, rowById} from '#core'
 import {notFound} from '#lib'
-import {formatOfficePosition, linesToBlocks, loadOfficeNames} from '#services/approvals'
+import {linesToBlocks} from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, findLastEditionNumber} from '#services/documents'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {withAgencyNameAsOf} from '../../agency.store.ts'
 import {buildMemoToGovernor} from '../../memorandum.ts'
 import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'

@@ -1,8 +1,8 @@
 // Builds the text of the audit unit's annual report, always in Thai.
 
 import {translator} from '#core'
-import {type DocumentBlock, documentCell, headingBlock, linesToBlocks, numericCell} from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {documentCell, headingBlock, linesToBlocks, numericCell} from '#services/approvals'
+import {buildBodyFromStandardWording, type DocumentBlock} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {buildTortTotalsSection, findingDebtBlocks} from '../finding/finding.paper.ts'

@@ -1,9 +1,9 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {showIssuedDocument} from '#services/documents'
-import {createSignerSuggestions} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
+import {createSignerWidgets} from '#services/signatures'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -151,7 +151,7 @@ function fromPaperForm(router: Routes, deps: Deps): void {
       const years = [now - 1, now - 2, now - 3].filter((year) => !taken.some((row) => row.fiscalYear === year))
       return {
         year: {options: years.map((year) => ({value: String(year), label: t('audit.year', {year})}))},
-        ...(await createSignerSuggestions(deps, 'annual-report-noted')({unitId}, t, ctx)),
+        ...(await createSignerWidgets(deps, 'annual-report-noted')({unitId}, t, ctx)),
       }
     },
     run: (tx, unitId, input) => recordAnnualReportFromPaper(tx, deps, unitId, input),

@@ -1,12 +1,6 @@
 import {translator} from '#core'
-import {
-  buildLabelledDocumentBlocks,
-  type DocumentBlock,
-  type DocumentBody,
-  documentCell,
-  headingBlock,
-  numericCell,
-} from '#services/approvals'
+import {buildLabelledDocumentBlocks, documentCell, headingBlock, numericCell} from '#services/approvals'
+import type {DocumentBlock, DocumentBody} from '#services/documents'
 import {formatBaht, formatDay, parseTextIntoBlocks} from '#thai'
 import {
   describeDebtStatus,

@@ -1,7 +1,6 @@
 import {type Deps, translator} from '#core'
 import {orNotFound} from '#lib'
-import {toDocumentView} from '#services/approvals'
-import {showDocument} from '#services/documents'
+import {showDocument, toDocumentView} from '#services/documents'
 import {listFileViews, listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {type Ctx, getPageViewerContext, idParam, loadRecordPanels, type Routes, show, translatorFor} from '#web'

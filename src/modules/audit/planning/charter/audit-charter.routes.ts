@@ -2,9 +2,9 @@ import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {decisionStateBadge} from '#services/approvals'
 import {showIssuedDocument} from '#services/documents'
-import {createSignerSuggestions} from '#services/from-paper'
 import {loadTimeline, type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {listRoutes} from '#services/lists'
+import {createSignerWidgets} from '#services/signatures'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -235,7 +235,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     path: `${charterRoute}/from-paper`,
     requireOpen: requireDraft,
     fields: approvalAndPublicationFields,
-    widgets: createSignerSuggestions(deps, `${charterApprovalKindName}-approved`),
+    widgets: createSignerWidgets(deps, `${charterApprovalKindName}-approved`),
     version: (row) => row.version,
     page: paperApprovalPageText,
     check: validatePublicationDetails,

@@ -1,5 +1,5 @@
 import type {RuleSubject, Subject} from '#core/rules'
-import {listPaperEntries} from '#services/from-paper'
+import {listPaperEntries} from '#services/signatures'
 import {approverMessageKeys, approvers} from '../../approver.ts'
 import {loadCharterBatch} from './audit-charter.store.ts'
 import {findFormToFixCharterBreach} from './resolving-forms.ts'

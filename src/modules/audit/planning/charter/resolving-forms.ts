@@ -4,7 +4,7 @@
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findDutyCompletionForYear} from '#modules/compliance'
 import {findFormToAdvanceApproval, findFormToCorrectSignature} from '#services/approvals'
-import {listPaperEntries, paperEntryPath} from '#services/from-paper'
+import {listPaperEntries, signaturePath} from '#services/signatures'
 import {addFiscalYearToPath} from '../../yearly-act.ts'
 import {type CharterWithReview, listCharterApprovalsAndReviews, listChartersWithReviews} from './audit-charter.store.ts'
 import {charterPath, chartersPath} from './audit-charter.ts'
@@ -44,7 +44,7 @@ export async function findFormToFixCharterReviewBreach(
     if (late.reviewId) return `${charterPath(late.id)}/reviews/${late.reviewId}/edit`
     const [entry] = await listPaperEntries(deps.db, {subject: 'AuditCharter', id: late.id})
     return entry
-      ? `${paperEntryPath(entry.id)}/correction`
+      ? `${signaturePath(entry.id)}/correction`
       : findFormToCorrectSignature('AuditCharter', late.id, context)
   }
   const inForce = editions.find(({state}) => state === 'approved')

@@ -7,12 +7,11 @@ import {
   assessPlanApprovalConflictOfInterest,
   codedFact,
   createSubmittedNameLookup,
-  type DocumentBlock,
   documentCell,
   numericCell,
   textBlock,
 } from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentBlock} from '#services/documents'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
 import {reopenLongTermPlan} from '../../from-paper/decision-withdrawal.actions.ts'
 import {defineAuditMemorandum} from '../../memorandum.ts'

@@ -3,9 +3,9 @@ import {canSome, type Deps, type Translate} from '#core'
 import {conflict, idPattern, notFound} from '#lib'
 import {paperApprovalFields, withTextCorrection} from '#services/approvals'
 import {showIssuedDocument} from '#services/documents'
-import {createSignerSuggestions} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
+import {createSignerWidgets} from '#services/signatures'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -133,7 +133,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     load: createRecordByIdLoader(deps, longTermPlans, 'propose'),
     requireOpen: requireDraft,
     fields: paperApprovalFields,
-    widgets: createSignerSuggestions(deps, `${longTermPlanApprovalKindName}-approved`),
+    widgets: createSignerWidgets(deps, `${longTermPlanApprovalKindName}-approved`),
     version: (row) => row.version,
     page: paperApprovalPageText,
     run: (tx, {id}, input, {version}) => recordLongTermApproval(tx, deps, id, {...input, version}),

@@ -3,7 +3,7 @@
 import {sql} from 'kysely'
 import {type Reader, type RecordBatchSelector, readInBatches} from '#core'
 import {pluckIds} from '#lib'
-import {listPaperEntries} from '#services/from-paper'
+import {listPaperEntries} from '#services/signatures'
 import type {Day} from '#thai'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
 import {annualPlanApprovalKindName} from './annual-audit-plan.ts'

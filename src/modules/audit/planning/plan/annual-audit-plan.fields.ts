@@ -69,7 +69,7 @@ export const annualPlanItemFields = {
   auditors: field.custom({kind: 'checkboxes', label: `${item}.auditors`}, someTicked('audit.problem.auditor')),
   personDays: field.integer(1, 2000, {label: `${item}.personDays`, help: `${item}.personDaysHelp`}),
   budget: field.money({zero: true}, {label: `${item}.budget`}),
-  orderedBy: field.text(200, {label: `${item}.orderedBy`, help: `${item}.orderedByHelp`, optional: true}),
+  orderedBy: field.choiceOrText(200, {label: `${item}.orderedBy`, help: `${item}.orderedByHelp`, optional: true}),
   orderLetter: field.text(120, {label: `${item}.orderLetter`, optional: true}),
   orderedOn: field.actDay({label: `${item}.orderedOn`, optional: true}),
 }

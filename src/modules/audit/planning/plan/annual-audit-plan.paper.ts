@@ -10,13 +10,12 @@ import {
   assessPlanApprovalConflictOfInterest,
   codedFact,
   createSubmittedNameLookup,
-  type DocumentBlock,
   documentCell,
   headingBlock,
   numericCell,
   textBlock,
 } from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentBlock} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearStart, formatBaht, formatDay} from '#thai'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'

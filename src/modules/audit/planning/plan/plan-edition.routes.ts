@@ -1,7 +1,7 @@
 // The forms that take an edition of the annual plan from its draft to its approval and publication.
 import type {Deps} from '#core'
 import {withTextCorrection} from '#services/approvals'
-import {createSignerSuggestions} from '#services/from-paper'
+import {createSignerWidgets} from '#services/signatures'
 import {field, type Routes, translatorFor} from '#web'
 import {
   paperApprovalPageText,
@@ -105,7 +105,7 @@ export function planEditionRoutes(router: Routes, deps: Deps): void {
     },
     fields: planApprovedOnPaperFields,
     widgets: async (plan, t, ctx) => ({
-      ...(await createSignerSuggestions(deps, `${annualPlanApprovalKindName}-approved`)(plan, t, ctx)),
+      ...(await createSignerWidgets(deps, `${annualPlanApprovalKindName}-approved`)(plan, t, ctx)),
       ...(plan.approvedOn !== null && {riskAssessedOn: null}),
     }),
     version: ({edition}) => edition.version,

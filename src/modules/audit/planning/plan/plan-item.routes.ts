@@ -4,7 +4,7 @@ import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {idPattern, notFound, orNotFound, readJson} from '#lib'
 import {withTextCorrection} from '#services/approvals'
-import {createSignerSuggestions} from '#services/from-paper'
+import {createSignerWidgets} from '#services/signatures'
 import {fullName} from '#thai'
 import {type Ctx, field, type Routes} from '#web'
 import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
@@ -58,10 +58,10 @@ const itemForm = (deps: Deps) => ({
     const {ability} = ctx.state.caller
     const known = await listAuditableAgencies(deps.db)
     const selected = [ctx.query.thing, item?.auditableId, ctx.state.body.auditableId]
-    const {signer} = await createSignerSuggestions(deps, 'audit-ordered', 'orderedOn')({unitId}, t, ctx)
+    const {signer} = await createSignerWidgets(deps, 'audit-ordered', 'orderedOn')({unitId}, t, ctx)
     return {
       why: item?.carriedFromYear ? {label: 'carryOver.why', help: 'carryOver.help.why'} : {},
-      orderedBy: {suggestions: signer?.suggestions ?? []},
+      orderedBy: {...signer, initial: undefined},
       auditableId: buildAuditableAreaSelect(await listYearAuditables(deps.db, unitId, fiscalYear), selected, known),
       agencyId: {options: agencyOptions(known, item?.agencyId ?? null)},
       auditors: {

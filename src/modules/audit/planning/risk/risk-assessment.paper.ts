@@ -1,15 +1,9 @@
 // The printed risk assessment of a year: the method and the ranking.
 
 import {type Deps, type Reader, rowById, translator} from '#core'
-import {
-  type DocumentBlock,
-  documentCell,
-  headingBlock,
-  loadOfficeNames,
-  numericCell,
-  textBlock,
-} from '#services/approvals'
-import {buildBodyFromStandardWording, type DocumentTemplate} from '#services/documents'
+import {documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
+import {buildBodyFromStandardWording, type DocumentBlock, type DocumentTemplate} from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import {formatDay} from '#thai'
 import {loadAgencyNamesAsOf} from '../../agency.store.ts'
 import {buildMemoToGovernor} from '../../memorandum.ts'

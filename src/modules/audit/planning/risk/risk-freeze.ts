@@ -1,7 +1,7 @@
 // Freezes a risk assessment when the plan based on it is submitted. After that, its scores change only through a
 // correction.
 import type {Reader, Tx} from '#core'
-import {listPaperEntries} from '#services/from-paper'
+import {listPaperEntries} from '#services/signatures'
 import type {Day} from '#thai'
 import {emptyAuditYear} from '../../audit-year.store.ts'
 import {findAnnualPlanByYear} from '../plan/annual-audit-plan.store.ts'

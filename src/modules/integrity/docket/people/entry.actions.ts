@@ -3,7 +3,7 @@
 
 import type {Reader} from '#core'
 import {conflict, pluckIds} from '#lib'
-import {withdrawPaperEntries} from '#services/from-paper'
+import {withdrawPaperEntries} from '#services/signatures'
 import {bangkokDay} from '#thai'
 import {wasHandedOverByCentre} from '../../centre/centre.store.ts'
 import {listComplainants} from '../../complainant/complainant.store.ts'

@@ -39,7 +39,7 @@ export async function publishTopRatedOfficials(
   tx: Tx,
   deps: Deps,
   roundId: string,
-  {percents: rows, version, signerId, scan, signerChanges, ...published}: HonoursInput,
+  {percents: rows, version, signer, scan, signerChanges, ...published}: HonoursInput,
 ): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, roundId, 'open', 'told')
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
@@ -56,5 +56,5 @@ export async function publishTopRatedOfficials(
   const input = {roundId, ...published, percents: JSON.stringify(percents)}
   await topRatingsAnnouncements.put(tx, before, input, 'names-published', {unitId: round.unitId})
   const issued = {subjectId: roundId, record: toAppraisalRoundRecordRef(round), on: published.publishedOn}
-  await archiveSignedDocument(tx, deps, honoursAnnouncementTemplate, issued, {signerId, scan, signerChanges})
+  await archiveSignedDocument(tx, deps, honoursAnnouncementTemplate, issued, {signer, scan, signerChanges})
 }

@@ -1,11 +1,12 @@
 // The official announcement that publishes the names of the officials with top appraisal ratings.
 
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {documentCell, headingBlock, loadDocumentSigning, numericCell, textBlock} from '#services/approvals'
+import {documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentBlock,
   type DocumentTemplate,
+  loadDocumentSigning,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'

@@ -2,6 +2,7 @@
 
 import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
+import {listDecisionSteps} from '#services/approvals'
 import {createMandateByOrder, endMandatesByOrder, listMandatesInPeriod} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {recordOversightAlertForOfficial} from '../../official/overseer.actions.ts'
@@ -153,12 +154,7 @@ async function decidersOf(db: Reader, decisionId: string | null): Promise<(strin
 
 /** Whether a request was approved under delegated authority, which cannot be delegated further. */
 export async function isApprovedByDelegate(db: Reader, decisionId: string): Promise<boolean> {
-  const step = await db
-    .selectFrom('decisionStep')
-    .select('id')
-    .where('decisionId', '=', decisionId)
-    .where('outcome', '=', 'approve')
-    .where('capacity', '=', 'delegated')
-    .executeTakeFirst()
-  return step !== undefined
+  return (await listDecisionSteps(db, decisionId)).some(
+    ({outcome, capacity}) => outcome === 'approve' && capacity === 'delegated',
+  )
 }

@@ -2,9 +2,9 @@
 // heading or one of its lines can be corrected.
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Message, notFound} from '#lib'
-import {hasInterestInDocument} from '#services/from-paper'
 import {scheduleJob} from '#services/jobs'
 import {endOrderMandatesForOfficials, updateMandateCitations} from '#services/mandates'
+import {hasInterestInDocument} from '#services/signatures'
 import {addDays, mentionsName} from '#thai'
 import {applyDueOfficialChanges} from '../../official/forthcoming/index.ts'
 import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'

@@ -17,7 +17,7 @@ import {
   requireOrderWithLine,
 } from '../line/line.routes.ts'
 import {orderCorrectionReason} from '../order.fields.ts'
-import {loadOrderSignerSuggestions, orderForms} from '../order-forms.ts'
+import {loadOrderSignerWidgets, orderForms} from '../order-forms.ts'
 import {listChangedDateQuestions} from '../retirement-date.ts'
 import {orderSignerCorrection} from '../signer-correction.actions.ts'
 import type {OrderTable} from '../tables.ts'
@@ -37,7 +37,7 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
     requireOpen,
     fields: {...orderHeadingEditFields, reason: orderCorrectionReason},
     adapt: (order) => ({...omitPaperFieldsIfDraftedInMukda(order), correctsOrderId: null}),
-    widgets: ({unitId}, _, ctx) => loadOrderSignerSuggestions(deps, unitId, ctx),
+    widgets: ({unitId}, _, ctx) => loadOrderSignerWidgets(deps, unitId, ctx),
     values: toOrderHeadingFormValues,
     version: ({version}) => version,
     check: (input, {origin}) => (origin === 'own' ? [] : validateOrderNumberYear(input)),
@@ -51,7 +51,7 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
     path: orderSignerCorrectionPath(':id'),
     ...correctionForm(deps, orderSignerCorrection),
     fields: {
-      signedByName: field.text(200, {label: 'order.signedByName'}),
+      signedByName: field.choiceOrText(200, {label: 'order.signedByName'}),
       signedByPost: field.text(200, {label: 'order.signedByPost'}),
       reason: orderCorrectionReason,
     },

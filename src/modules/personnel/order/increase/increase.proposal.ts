@@ -4,13 +4,12 @@
 import type {Reader} from '#core'
 import {
   buildLabelledDocumentBlocks,
-  type DocumentBlock,
   documentCell,
   headingBlock,
   numericCell,
   type RequestFacts,
 } from '#services/approvals'
-import {blockToPlainLines, buildBodyFromStandardWording} from '#services/documents'
+import {blockToPlainLines, buildBodyFromStandardWording, type DocumentBlock} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {loadOfficialNames} from '../../official/official-records.store.ts'
 import {listOrderLines} from '../order.store.ts'

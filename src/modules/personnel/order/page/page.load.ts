@@ -8,8 +8,8 @@ import {
   findVisibleDecision,
 } from '#services/approvals'
 import {listFileViewsForUser} from '#services/files'
-import {loadSignerNotes} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
+import {loadSignerNotes} from '#services/signatures'
 import {buildNormalisedSearchText, type Lang} from '#thai'
 import {loadRecordPanels} from '#web'
 import {unitDirectory} from '../../unit/unit-directory.ts'

@@ -1,5 +1,5 @@
-import {type DocumentBlock, textBlock} from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {textBlock} from '#services/approvals'
+import {buildBodyFromStandardWording, type DocumentBlock} from '#services/documents'
 import {formatDay} from '#thai'
 import {readSubmittedOrderLineTerms} from '../line-terms.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'

@@ -7,13 +7,13 @@ import {
   type ApprovalRequest,
   codedFact,
   createSubmittedNameLookup,
-  type DocumentBlock,
   documentCell,
   type FactRow,
   headingBlock,
   linesToBlocks,
   numericCell,
 } from '#services/approvals'
+import type {DocumentBlock} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {formatPositionName} from '../../official/official.ts'
 import {loadOfficialNames} from '../../official/official-records.store.ts'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {transact} from '#core'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
-import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
+import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {consoleCaller} from '../../../../support/console.ts'
 import {setUpAuditOffice} from '../../../../support/modules/audit/audit-office.ts'
 import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/modules/audit/engagement-walk.ts'

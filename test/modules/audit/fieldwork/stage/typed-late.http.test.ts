@@ -65,9 +65,7 @@ test('fieldwork starts on its real date once the programme’s real approval dat
   t.deepEqual(wrongFields(await opening.post({onDay: '22/10/2570', approvedOn: '20/10/2570'})), ['onDay'])
   t.is((await opening.post({onDay: '1/11/2570', approvedOn: '27/10/2570'})).status, 303)
   t.like(await row(), {notifiedOn: '2027-10-25', programmeApprovedOn: '2027-10-27', startedOn: '2027-11-01'})
-  t.true(
-    (await deps.db.selectFrom('paperRecord').select('doneOn').execute()).some(({doneOn}) => doneOn === '2027-10-27'),
-  )
+  t.true((await deps.db.selectFrom('lateEntry').select('doneOn').execute()).some(({doneOn}) => doneOn === '2027-10-27'))
   await (await open(chief, `${engagement}/correction`)).post({programmeApprovedOn: '28/10/2570', reason: 'พิมพ์ผิด'})
   t.like(await row(), {programmeApprovedOn: '2027-10-28'})
 })

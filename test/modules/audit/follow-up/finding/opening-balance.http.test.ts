@@ -5,6 +5,7 @@ import {setUpAuditOffice} from '../../../../support/modules/audit/audit-office.t
 import {postAndAssertAccepted} from '../../../../support/modules/audit/audit-plans.ts'
 import {evidenceUploads, treasuryOfficeName, verificationInput} from '../../../../support/modules/audit/duties.ts'
 import {externalFindingInput} from '../../../../support/modules/audit/external-findings.ts'
+import {findSignedCopyForm} from '../../../../support/services/signed-copies.ts'
 import {createFormSubmitterForLink} from '../../../../sweeps/duties/linked-form.ts'
 import {setToday} from '../../../../sweeps/duties/scenarios.ts'
 
@@ -43,11 +44,12 @@ async function reportedYear(t: ExecutionContext, sentOn = '2027-10-01') {
   await postAndAssertAccepted(t, chief, `${annual}/proposal`, {route: 'governor', note: ''})
   const {text} = await chief.client.get('/audit/findings/report?from=1/10/2569&to=30/9/2570')
   const [, copies = '', periodTo] = /(\/documents\/[\w/-]+\/signed-copies)[^"]*(\d{4}-\d\d-\d\d)"/.exec(text) ?? []
-  await form(`${copies}?periodTo=${periodTo}`).send({letter: 'มห 901', signedOn: sentOn})
+  await form(`${copies}?periodTo=${periodTo}`).send({paperNumber: 'มห 901', doneOn: sentOn})
+  const copy = await findSignedCopyForm(chief.client, copies, 'มห 901')
   setToday(deps, '2027-10-20')
   const next = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2571'})
   const readNext = () => Promise.all([nextPeriod, next, `${next}/print`].map((path) => pageText(chief.client, path)))
-  return {...findings, client: chief.client, annual, copies, form, add, close, readNext}
+  return {...findings, client: chief.client, annual, copy, form, add, close, readNext}
 }
 
 test('changes during a period leave its opening balance equal to the previous closing balance', async (t) => {
@@ -83,24 +85,24 @@ test('if a report was submitted before its period ended, the next reports explai
 })
 
 test('the closing balance recorded for a signed report can be corrected, and is unchanged by a correction that omits the balance fields', async (t) => {
-  const {client, copies, form} = await reportedYear(t)
-  await form(`${copies}/1`).send({closingCount: '5', reason: 'ตามฉบับลงนาม'})
-  const correction = {letter: 'มห 902', signedOn: '1/10/2570', reason: 'พิมพ์ผิด', version: '2'}
-  t.is((await client.post(`${copies}/1`, {...correction, closingCount: '4'})).status, 422)
-  t.is((await client.post(`${copies}/1`, correction)).status, 303)
+  const {client, copy, form} = await reportedYear(t)
+  await form(copy).send({closingCount: '5', reason: 'ตามฉบับลงนาม'})
+  const correction = {paperNumber: 'มห 902', doneOn: '1/10/2570', reason: 'พิมพ์ผิด', version: '2'}
+  t.is((await client.post(copy, {...correction, closingCount: ''})).status, 422)
+  t.is((await client.post(copy, correction)).status, 303)
   t.regex(await pageText(client, nextPeriod), /ต่างจากยอดคงเหลือ 5 ข้อ/)
-  await form(`${copies}/1`).send({withdraw: 'on', reason: 'ยังไม่ได้ลงนาม'})
+  await form(copy.replace('correction', 'withdrawal')).send({reason: 'ยังไม่ได้ลงนาม'})
   t.notRegex(await pageText(client, nextPeriod), /ต่างจากยอดคงเหลือ/)
 })
 
 test('a follow-up report’s opening balance is compared with the annual report’s closing balance, unless a signed report has a later balance', async (t) => {
-  const {client, copies, form, add} = await reportedYear(t)
+  const {client, copy, form, add} = await reportedYear(t)
   await add('เงินยืม', {issuedOn: '30/9/2570'})
   const fromAnnualReport = /ยอดยกมา 3 ข้อ ต่างจากยอดคงเหลือ 2 ข้อ ณ วันที่ 30 กันยายน/
-  await form(`${copies}/1`).send({closingOn: '31/3/2570', closingCount: '7', reason: 'รายงานครึ่งปี'})
+  await form(copy).send({closingOn: '31/3/2570', closingCount: '7', reason: 'รายงานครึ่งปี'})
   t.regex(await pageText(client, nextPeriod), fromAnnualReport)
   const secondHalf = '/audit/findings/report?from=1/4/2570&to=30/9/2570'
   t.regex(await pageText(client, secondHalf), /ต่างจากยอดคงเหลือ 7 ข้อ ณ วันที่ 31 มีนาคม/)
-  await form(`${copies}/1`).send({withdraw: 'on', reason: 'ยังไม่ได้ลงนาม'})
+  await form(copy.replace('correction', 'withdrawal')).send({reason: 'ยังไม่ได้ลงนาม'})
   t.regex(await pageText(client, nextPeriod), fromAnnualReport)
 })

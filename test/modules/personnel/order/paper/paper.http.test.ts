@@ -8,6 +8,7 @@ import {insertExampleUnits} from '../../../../support/modules/personnel/province
 import {createTestPerson} from '../../../../support/people.ts'
 import {storeAsEarlierRelease} from '../../../../support/services/earlier-request.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
+import {findStepWithdrawalPath} from '../../../../support/services/signatures.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
@@ -86,19 +87,19 @@ test('an approval wrongly recorded from paper can be withdrawn until the order i
   const {location} = await hr.post(`${at}/proposal`, {route: 'governor', note: ''})
   const version = async (table: 'decision' | 'personnelOrder' = 'decision') =>
     String((await deps.db.selectFrom(table).select('version').executeTakeFirstOrThrow()).version)
-  const pen = {signer: 'typed', signerName: 'นายวิชัย มั่นคง', signedOn: '15/1/2570', words: 'ตามนี้'}
+  const pen = {signer: 'นายวิชัย มั่นคง', signedOn: '15/1/2570', words: 'ตามนี้'}
   const record = async (outcome: string) =>
     hr.upload(
       `${location}/paper`,
       {...pen, outcome, version: await version()},
       {field: 'scan', name: 'ก.pdf', bytes: sampleFileBytes.pdf},
     )
-  const stepId = (await hr.getJson(location ?? '')).json().steps[0].id
-  const takeBack = async () => hr.post(`${location}/mistake`, {stepId, reason: 'เลือกผิด', version: await version()})
+  const takeBack = async () =>
+    hr.post(await findStepWithdrawalPath(deps, location ?? ''), {reason: 'เลือกผิด', version: await version()})
   await record('reject')
   t.is((await takeBack()).location?.split('?')[0], `${location}/paper`)
   t.is((await record('approve')).status, 303)
-  const issue = {manner: 'next', orderedOn: '15/1/2570', signedByName: pen.signerName, signedByPost: 'ผู้ว่าราชการจังหวัด'}
+  const issue = {manner: 'next', orderedOn: '15/1/2570', signedByName: pen.signer, signedByPost: 'ผู้ว่าราชการจังหวัด'}
   t.is((await hr.post(`${at}/issue`, {...issue, version: await version('personnelOrder')})).status, 303)
   t.regex((await takeBack()).text, /คำสั่งนี้ออกเลข/)
   t.is((await hr.getJson(location ?? '')).json().badge.label, 'อนุมัติแล้ว')

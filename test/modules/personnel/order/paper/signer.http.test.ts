@@ -4,6 +4,7 @@ import {confirmAsSecondPerson, isAwaitingVerification} from '../../../../support
 import {insertOfficialFromForm, prefilledValues} from '../../../../support/modules/personnel/official-form.ts'
 import {setUpApprovalOffice} from '../../../../support/services/paper-office.ts'
 import {extractErrorFields, sampleScanUpload} from '../../../../support/services/pen-office.ts'
+import {signatureScan} from '../../../../support/services/signatures.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../../../support/services/wording.ts'
 
 type Typed = Record<string, string>
@@ -23,7 +24,11 @@ async function setUp(t: ExecutionContext) {
   const send = async (path: string, typed: Typed, client = hr) =>
     client.post(path, {...(await shown(path, client)), ...typed})
   const sendWithScan = async (path: string, typed: Typed, client: Client = hr) =>
-    client.upload(path, {...(await shown(path, client)), ...typed}, sampleScanUpload)
+    client.upload(
+      path,
+      {...(await shown(path, client)), ...typed},
+      path.endsWith('/paper') ? sampleScanUpload : signatureScan,
+    )
   async function propose(effectiveOn = '1/2/2570') {
     const order = (await hr.post('/personnel/orders', {kind: 'salary', subject: 'ทดสอบ', effectiveOn})).location ?? ''
     await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '26000'})
@@ -32,7 +37,7 @@ async function setUp(t: ExecutionContext) {
     async function record(signer: string, typed: Typed = {}) {
       const sent = await sendWithScan(`${request}/paper`, {signer, outcome: 'approve', signedOn: '15/1/2570', ...typed})
       t.is(sent.status, 303)
-      return (await page(request)).steps[0].correctSigner as string
+      return (await page(request)).steps[0].correct as string
     }
     const printed = () => Promise.all([order, request].map((path) => fetchPrintedDocumentText(hr, `${path}/print`)))
     return {order, request, proposalPage, record, printed}
@@ -45,7 +50,7 @@ test('a corrected signer of an issued order is on the step, the slip, the order 
   const {order, request, record, printed} = await propose()
   const form = await record(governor.accountId, {manner: 'next', signerChanges: 'แก้คำสะกด'})
   const first = await fetchPrintedDocumentText(hr, `${order}/print`)
-  t.regex((await hr.get(form)).text, /แก้ไขผู้ลงนาม/)
+  t.regex((await hr.get(form)).text, /แก้ไขการลงนาม/)
   t.is((await send(form, {signer: deputy.accountId, reason})).status, 303)
   t.like((await page(request)).steps[0], {who: deputyName, signedOn: '2027-01-15'})
   for (const text of await printed()) {
@@ -69,11 +74,11 @@ test('a signer’s correction needs a reason, another signer with authority, and
   const form = await (await propose()).record(governor.accountId, {manner: 'next'})
   for (const [typed, field] of [
     [{signer: deputy.accountId}, 'reason'],
-    [{signer: governor.accountId, reason}, 'signer'],
     [{signer: clerk.accountId, reason}, 'signer'],
-    [{signer: 'typed', signerName: 'หัวหน้ากลุ่มงานบุคคล', reason}, 'signerName'],
+    [{signer: 'หัวหน้ากลุ่มงานบุคคล', reason}, 'signer'],
   ] as [Typed, string][])
     t.deepEqual(extractErrorFields(await send(form, typed)), [field])
+  t.is((await send(form, {signer: governor.accountId, reason})).status, 409)
   t.is((await send(form, {signer: deputy.accountId, reason, version: '1'})).status, 409)
   t.is((await governor.client.post(form, {signer: deputy.accountId, reason})).status, 403)
   t.is((await clerk.client.get(form)).status, 404)
@@ -85,7 +90,7 @@ test('a signer’s correction on one’s own order waits for a second person', a
   const form = await record(governor.accountId, {manner: 'next'})
   const {client: own} = await staff('hr-officer', 'นายสมชาย ใจดี', {officialId: official.id})
   const typed = {signer: deputy.accountId, reason}
-  t.deepEqual(extractErrorFields(await send(form, typed, own)), ['scan'])
+  t.deepEqual(extractErrorFields(await send(form, typed, own)), ['scans'])
   const sent = await sendWithScan(form, typed, own)
   t.true(isAwaitingVerification(sent))
   t.false((await printed()).join().includes(deputyName))

@@ -12,6 +12,7 @@ import {
 } from '../../../../support/modules/personnel/official-form.ts'
 import {listHtmlValidationErrors} from '../../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
+import {submitSignatureForm} from '../../../../support/services/signatures.ts'
 import {fetchPrintedDocumentText} from '../../../../support/services/wording.ts'
 
 const scan = {field: 'scan', name: 'ลงนาม.pdf', bytes: sampleFileBytes.pdf}
@@ -90,8 +91,7 @@ test('an amount and a date that the signer changed are applied, with the date an
 test('recording the signer’s handwritten changes can replace an official in the order, and keeps a manually entered signer’s position and authority', async (t) => {
   const {deps, hr, order, treasury, begin, complete, page, requests, signOnPaper} = await proposedOrder(t)
   await signOnPaper({
-    signer: 'typed',
-    signerName: 'นายอำนาจ มาแทน',
+    signer: 'นายอำนาจ มาแทน',
     signerCapacity: 'acting-for',
     signerPost: 'ปลัดจังหวัด',
   })
@@ -148,9 +148,8 @@ test('signer’s changes entered by someone named in the order apply only after 
 })
 
 test('each approval request of an order prints the originally signed memorandum, even after the signer’s changes were recorded twice', async (t) => {
-  const {hr, governor, request, begin, complete, send, page, requests, signOnPaper, changeSalary} =
-    await proposedOrder(t)
-  t.is((await send(`${request}/number`, {letter: 'มห 0017.5/41'})).status, 303)
+  const {hr, governor, request, begin, complete, page, requests, signOnPaper, changeSalary} = await proposedOrder(t)
+  t.is((await submitSignatureForm(hr, `${request}/number`, {paperNumber: 'มห 0017.5/41'})).status, 303)
   await signOnPaper()
   const signed = await page(`${request}/print`)
   t.like(signed, {letter: 'มห 0017.5/41', isChangedBySigner: false})
@@ -174,7 +173,10 @@ test('each approval request of an order prints the originally signed memorandum,
   const corrected = `/decisions/${all[0]?.id}`
   t.regex(await fetchPrintedDocumentText(hr, corrected), /ข้อมูลตามที่ผู้ลงนามแก้ไข.*25,700/s)
   t.notRegex(await fetchPrintedDocumentText(hr, corrected), /เห็นควร|จึงเรียนมา/)
-  t.is((await send(`${corrected}/number`, {letter: 'มห 0017.5/42', reason: 'พิมพ์ผิด'})).status, 303)
+  t.is(
+    (await submitSignatureForm(hr, `${corrected}/number`, {paperNumber: 'มห 0017.5/42', reason: 'พิมพ์ผิด'})).status,
+    303,
+  )
   t.is((await page(`${request}/print`)).letter, 'มห 0017.5/42')
 })
 

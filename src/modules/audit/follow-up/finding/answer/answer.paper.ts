@@ -1,6 +1,7 @@
 // Builds the report's text on an agency's response to a finding and the auditors' reply, always in Thai.
 import {type Reader, translator} from '#core'
-import {buildLabelledDocumentBlocks, type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
+import {buildLabelledDocumentBlocks, headingBlock, textBlock} from '#services/approvals'
+import type {DocumentBlock} from '#services/documents'
 import {filesOfRecords} from '#services/files'
 import {type Day, parseTextIntoBlocks} from '#thai'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'

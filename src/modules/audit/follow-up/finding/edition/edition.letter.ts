@@ -1,13 +1,14 @@
 // The letter that notifies the agency that a finding is amended or withdrawn.
 import type {Reader} from '#core'
 import {orNotFound} from '#lib'
-import {buildMemorandumModel, loadLetterhead, loadOfficeNames} from '#services/approvals'
+import {buildMemorandumModel, loadLetterhead} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentTemplate,
   loadLastEditionModel,
   unarchivedDocumentsQuery,
 } from '#services/documents'
+import {loadOfficeNames} from '#services/signatures'
 import type {Day} from '#thai'
 import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {loadAuditeeAddressee, loadAuditLetterParties} from '../../../fieldwork/engagement/notice.page.ts'

@@ -7,11 +7,10 @@ import {
   buildLabelledDocumentBlocks,
   codedFact,
   createSubmittedNameLookup,
-  type DocumentBlock,
   headingBlock,
   textBlock,
 } from '#services/approvals'
-import {buildBodyFromStandardWording, type DocumentTemplate} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentBlock, type DocumentTemplate} from '#services/documents'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../../approval.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {loadAuditUnitNames} from '../../../planning/auditor/auditor.store.ts'

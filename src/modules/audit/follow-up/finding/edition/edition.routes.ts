@@ -117,7 +117,7 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
     fields: {
       letter: field.text(120, {label: 'edition.letter'}),
       signedOn: field.date({
-        label: 'original.field.signedOn',
+        label: 'paperRecord.field.doneOn',
         help: 'edition.signedOnHelp',
         optional: true,
         usualWithin: 330,
@@ -127,7 +127,7 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
     },
     adapt: ({edition}, ctx) => ({
       ...hideReasonUnlessCorrecting(edition.letter, ctx),
-      ...(edition.letter && {signerId: null}),
+      ...(edition.letter && {signer: null}),
     }),
     values: ({edition}) => ({letter: edition.letter}),
     version: ({edition}) => edition.version,

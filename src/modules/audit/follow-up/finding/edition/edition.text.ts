@@ -1,14 +1,8 @@
 // Formats the amendments and withdrawals of findings, for pages and, in Thai, for documents.
 
 import {type Translate, translator} from '#core'
-import {
-  buildLabelledDocumentBlocks,
-  codedFact,
-  type DocumentBlock,
-  type FactRow,
-  headingBlock,
-  textBlock,
-} from '#services/approvals'
+import {buildLabelledDocumentBlocks, codedFact, type FactRow, headingBlock, textBlock} from '#services/approvals'
+import type {DocumentBlock} from '#services/documents'
 import {formatBaht, formatDay, type Lang, parseTextIntoBlocks} from '#thai'
 import {formatLongDateOrDash} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'

@@ -1,15 +1,8 @@
 // รายงานผลการติดตาม: a memorandum to the governor on the follow-up of findings. Always in Thai, as official papers are.
 
 import {translator} from '#core'
-import {
-  buildLabelledDocumentBlocks,
-  type DocumentBlock,
-  documentCell,
-  headingBlock,
-  numericCell,
-  textBlock,
-} from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {buildLabelledDocumentBlocks, documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
+import {buildBodyFromStandardWording, type DocumentBlock} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {listFindingDebts, type TortTotals} from '../balance.ts'

@@ -1,7 +1,8 @@
 // Builds the printout of a finding reported by another body. Always in Thai, like all official documents.
 
 import {translator} from '#core'
-import {type DocumentBlock, type DocumentBody, headingBlock} from '#services/approvals'
+import {headingBlock} from '#services/approvals'
+import type {DocumentBlock, DocumentBody} from '#services/documents'
 import {parseTextIntoBlocks} from '#thai'
 import {findingAmountBlocks, formatLongDateOrDash} from '../finding.paper.ts'
 import type {FindingRow} from '../finding.store.ts'

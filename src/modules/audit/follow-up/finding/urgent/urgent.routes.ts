@@ -43,7 +43,7 @@ export function urgentReportRoutes(router: Routes, deps: Deps): void {
     },
     adapt: ({seriousLetter}, ctx) => ({
       ...hideReasonUnlessCorrecting(seriousLetter, ctx),
-      ...(seriousLetter && {signerId: null}),
+      ...(seriousLetter && {signer: null}),
     }),
     values: (row) => ({reportedOn: row.seriousReportedOn ?? deps.clock.today(), letter: row.seriousLetter}),
     ...findingFormOptions,
