@@ -48,14 +48,14 @@ const readPrintedColumns = (row: IssuedDocumentTable) => ({
   paperNumber: readPrintedNumbers(row).letter,
 })
 
-/** Builds the signature record of an edition from what the edition prints. */
+/** Builds an edition's signature from what the edition prints. It has the edition's ID, so it cannot be stored twice. */
 export const buildEditionSignature = (
   tx: Tx,
   row: IssuedDocumentTable,
   unitId: string | null,
   signer: SignatureBlock | null | undefined = readArchivedSignature(row),
-): SignatureTable =>
-  buildSignature(tx, {
+): SignatureTable => ({
+  ...buildSignature(tx, {
     act: documentSignedAct,
     subject: 'IssuedPaper',
     subjectId: row.id,
@@ -63,7 +63,9 @@ export const buildEditionSignature = (
     source: 'original',
     ...readPrintedColumns(row),
     ...toPrintedSignerColumns(signer),
-  })
+  }),
+  id: row.id,
+})
 
 /**
  * Gives a further edition of the same paper the signatures of the previous edition, with their scans. A number, date or
@@ -80,7 +82,7 @@ export async function carrySignatures(
   for (const row of await listOriginalSignatures(tx.db, previous.id))
     await insertSignature(tx.db, {
       ...row,
-      id: newId(),
+      id: row.act === documentSignedAct ? next.id : newId(),
       subjectId: next.id,
       version: 1,
       ...(doneOn !== before.doneOn && {doneOn}),

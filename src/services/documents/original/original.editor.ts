@@ -1,7 +1,7 @@
 // Describes the signed original of an archived document to the form that records and corrects a signature.
 
 import type {Caller, Deps, Tx} from '#core'
-import {type Message, orNotFound, type Problem, readJson} from '#lib'
+import {type Message, newId, orNotFound, type Problem, readJson} from '#lib'
 import {
   type SignatureEditor,
   type SignatureHandler,
@@ -165,7 +165,12 @@ async function saveOriginal(
   const second = await findSignedOriginal(tx.db, row.id, true)
   const secondScan = readScanChange(input.secondScan, second?.fileId, input)
   if (secondScan !== undefined) {
-    const blank = {...buildEditionSignature(tx, row, record.unitId), act: secondLetterSignedAct, paperNumber: null}
+    const blank = {
+      ...buildEditionSignature(tx, row, record.unitId),
+      id: newId(),
+      act: secondLetterSignedAct,
+      paperNumber: null,
+    }
     await saveSignedOriginal(tx, deps, second?.signature ?? blank, record, {scan: secondScan, reason})
   }
 
