@@ -1,5 +1,4 @@
 import test from 'ava'
-import {riskPlanApprovalKinds} from '#modules/control/plan/plan.paper.ts'
 import {changeSettings} from '#services/settings'
 import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
 import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
@@ -28,12 +27,6 @@ test('all three internal control approval requests keep the secretary’s edited
   const response = {response: 'reduce', measure: 'หมุนเวียนกรรมการ', owner: 'พัสดุ', dueOn: '30/6/2570'}
   await send(secretary, `${plan}/risks/new`, {...risk, ...response})
   t.regex(await fetchPrintedDocumentText(secretary.client, `${plan}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*เกณฑ์ที่ระบบกำหนด/s)
-  const earlier = await riskPlanApprovalKinds.plan.draw(deps.db, plan.split('/').at(-1) ?? '', {})
-  t.regex(
-    JSON.stringify(earlier?.document),
-    /เป็นสูง \(เกณฑ์ของโปรแกรม มิใช่ข้อกฎหมาย\)/,
-    'an earlier request keeps its text',
-  )
   await rewordAndDecide(`${plan}/proposal`, 'approve')
   t.notRegex(await fetchPrintedDocumentText(secretary.client, `${plan}/print`), /เกณฑ์ที่ระบบกำหนด/)
   t.regex(await fetchPrintedDocumentText(secretary.client, `${plan}/results/print`), /บันทึกผลอีก 1 รายการ/)

@@ -157,7 +157,7 @@ test('sending a nomination that is not on the signed list requires confirmation,
   t.is((await step('proposed', letter)).status, 303)
   await step('proposed', {ids: `${official.id}-medal`, step: 'drop', whyDropped: 'ถอนชื่อ'})
   const changes = JSON.stringify((await page(path)).changes)
-  t.regex(changes, /1 ราย รวม 2 รายการ/)
+  t.regex(changes, /ในเอกสาร: บัญชีรายชื่อ.*นับเวลาราชการทหาร/)
   t.is(changes.match(/สมชาย/g)?.length, 1)
 })
 

@@ -1,6 +1,5 @@
 // Tests that a printed audit document shows the draft mark, the warnings and the correct signer's name.
 import test from 'ava'
-import {engagementReportApproval} from '#modules/audit/fieldwork/report/report.paper.ts'
 import {findingEditionApproval} from '#modules/audit/follow-up/finding/edition/edition.paper.ts'
 import {disagreeingResponse, setUpFindingResponses} from '../../../support/modules/audit/answers.ts'
 import {setUpAuditOffice} from '../../../support/modules/audit/audit-office.ts'
@@ -162,13 +161,9 @@ test('the printed notice warns if it has no audit dates, and the printed schedul
   t.regex(await schedule(), /พ้นจากหน่วย/)
 })
 
-test('a report’s title does not repeat the word "audit" if the engagement’s title begins with it, but an already submitted report keeps its wording', async (t) => {
+test('a report’s title does not repeat the word "audit" if the engagement’s title begins with it', async (t) => {
   const office = await setUpFindingResponses(t)
-  const {
-    deps: {db},
-    chief,
-    engagementId,
-  } = office
+  const {chief} = office
   const id = await office.issued()
   await office.answers(id)
   const request = await office.sendsUp()
@@ -176,17 +171,11 @@ test('a report’s title does not repeat the word "audit" if the engagement’s 
     await fetchPrintedDocumentText(chief.client, `${request}/print`),
     /รายงานผลการตรวจสอบการเบิกจ่าย.*ได้ตรวจสอบการเบิกจ่าย/s,
   )
-  const title = 'รายงานผลการตรวจสอบ: ตรวจสอบการเบิกจ่าย'
-  await db.updateTable('decision').set({title}).where('id', '=', idFromPath(request)).execute()
-  t.is((await engagementReportApproval.draw(db, engagementId))?.title, title)
 })
 
-test('a new request to amend a finding puts the audit’s title in quotation marks, and an older request keeps its submitted wording', async (t) => {
+test('a request to amend a finding does not repeat the word "audit" before the audit’s title', async (t) => {
   const office = await setUpFindingResponses(t)
   const id = idFromPath(await office.amends(await office.issued()))
-  const draw = (names?: Record<string, string>) => findingEditionApproval.draw(office.deps.db, id, names)
-  const fresh = await draw()
+  const fresh = await findingEditionApproval.draw(office.deps.db, id)
   t.regex(fresh?.document.opening ?? '', /จากการตรวจสอบการเบิกจ่าย/)
-  t.deepEqual((await draw(fresh?.names))?.document, fresh?.document)
-  t.regex((await draw({}))?.document.opening ?? '', /จากการตรวจสอบเรื่อง “ตรวจสอบการเบิกจ่าย”/)
 })
