@@ -38,14 +38,6 @@ export const selectReadableDecisionIds = (db: Reader, ability: Ability) =>
     .select('decision.id')
     .where((where) => where.or([isOpenedTo(db, ability), ownRequestsCondition(db, ability)]))
 
-/**
- * An SQL condition that the user may read, or at least see the progress of, the approval request whose ID is in the
- * given column.
- */
-const isKnown = (db: Reader, ability: Ability, column: string) =>
-  sql<boolean>`(${sql.ref(column)} in ${selectReadableDecisionIds(db, ability)}
-    or ${sql.ref(column)} in ${stepsAllowed(db, ability, ['follow'])})`
-
 export const decisionById = (db: Reader, id: string): Promise<DecisionTable | undefined> => rowById(db, 'decision', id)
 
 /**

@@ -6,7 +6,6 @@ export {listIncompleteSetupChecklists, type SetupChecklist} from './first-steps.
 export {
   buildTaskQueue,
   countTaskRecords,
-  expandTaskItems,
   type QueuedTask,
   type TaskQueueSection,
   taskHeadings,

@@ -27,7 +27,7 @@ export type TaskQueueSection = (typeof sections)[number]
 export type QueuedTask = Task & {section: TaskQueueSection; heading: (typeof taskHeadings)[number]; isCounted: boolean}
 
 /** Expands a summary task into one task per record, if its source listed the records in `items`. */
-export function expandTaskItems(task: Task): Task[] {
+function expandTaskItems(task: Task): Task[] {
   const {items, count: _, ...shared} = task
   return items?.length && items.length <= maxTaskItems ? items.map((item) => ({...shared, ...item})) : [task]
 }

@@ -18,7 +18,7 @@ import type {MandateTable} from '#services/accounts'
 import type {DecisionTable} from '#services/approvals'
 import {insertDecision, insertDecisionSteps} from '#services/approvals/decision.store.ts'
 import {buildDecisionStep} from '#services/approvals/steps.ts'
-import type {DecisionStepTable} from '#services/approvals/tables.ts'
+import type {DecisionStepRow} from '#services/approvals/tables.ts'
 import {testDeps} from '../../support/app.ts'
 import {insertExampleUnits} from '../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../support/people.ts'
@@ -186,7 +186,7 @@ test('for any delegation or acting orders, lists match row-level permissions, an
 })
 
 /** Reference implementation of whether a mandate covers an approval step. */
-const covers = (mandate: Mandate, step: DecisionStepTable): boolean =>
+const covers = (mandate: Mandate, step: DecisionStepRow): boolean =>
   mandate.office === step.office &&
   (mandate.matters === null || mandate.matters.includes(step.matter)) &&
   (mandate.limit === null || step.amount === null || step.amount <= mandate.limit)

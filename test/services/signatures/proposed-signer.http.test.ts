@@ -96,8 +96,9 @@ test('no action that is recorded from paper proposes a governor for whom somebod
     // Some policies need a record, of which the example province has none from paper.
     const power = await (await load()).power?.(typing, target).catch(() => undefined)
     const widget = power && (await signerWidget(typing, power))
-    if (widget?.options?.some(({label}) => label === governorName))
-      proposed[act] = widget.options.find(({value}) => value === widget.initial)?.label
+    const options = Array.isArray(widget?.options) ? widget.options : []
+    if (options.some(({label}) => label === governorName))
+      proposed[act] = options.find(({value}) => value === widget?.initial)?.label
   }
   t.true(Object.keys(proposed).length > 10)
   t.deepEqual(

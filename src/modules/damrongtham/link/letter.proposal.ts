@@ -13,7 +13,6 @@ import {applyWording, fillRestrictedPassagesInModel, redactModelPassages} from '
 import {listMatterAccessExclusions, listMatterParties} from '../concern/concern.store.ts'
 import {listAccountsAllowedToOpenScans} from '../letters/authorship.ts'
 import {matterNumber} from '../matter/matter.ts'
-import type {ReferralTable} from './tables.ts'
 import {loadReferralDeadlines} from './clock.ts'
 import {hasRevealedInformant, loadInformantDetails} from './informant.ts'
 import {applyReferralLetterDecision, resubmitReferralLetter} from './letter.actions.ts'
@@ -28,6 +27,7 @@ import {buildReferralMemorandumBody, frozenLetterWordings} from './letter.wordin
 import {loadReferralOriginalMatter, referralById, referralEntity} from './link.store.ts'
 import {referralDocumentType, referralPath, referralPlaceholderValues, referralSubject} from './link.ts'
 import {referralRemarksPolicy} from './remarks.ts'
+import type {ReferralTable} from './tables.ts'
 
 const routeTo = (office: Office): ApprovalRouteTemplate => ({
   id: office,

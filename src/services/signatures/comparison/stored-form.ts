@@ -12,11 +12,11 @@ function upgradeSignerFields(body: FormAwaitingVerification['body']) {
     if (value === 'typed' && /^signer(-|$)/.test(name))
       upgraded[name] = body[name.replace('signer', 'signerName')] ?? ''
   const {signerId, signerPost, signerCapacity} = body
-  const stated = typeof signerPost === 'string' && !signerCapacity && readStatedCapacity(['', signerPost, ''])
+  const stated = typeof signerPost === 'string' && !signerCapacity ? readStatedCapacity(['', signerPost, '']) : null
   return {
     ...upgraded,
     ...(signerId && {signer: signerId}),
-    ...(stated && stated.signerPost && {signerCapacity: stated.signerCapacity, signerPost: stated.signerPost}),
+    ...(stated?.signerPost && {signerCapacity: stated.signerCapacity, signerPost: stated.signerPost}),
   }
 }
 

@@ -22,7 +22,7 @@ export function formatOfficePosition(post: Office, {office, unit, unitHead}: Sig
 }
 
 /** Room for a name that is written in by hand. */
-export const blankNameLine = `(${' '.repeat(46)})`
+const blankNameLine = `(${' '.repeat(46)})`
 
 export const formatSignerNameLine = (name?: string | null): string => (name ? `(${name})` : blankNameLine)
 

@@ -58,7 +58,7 @@ export type SignableMatter = {
  * The IDs of the units that a province-level document affects, which a delegate's authority must cover. With 'any',
  * authority for any one agency of the province is enough.
  */
-export type AffectedUnitIds = readonly string[] | 'any'
+type AffectedUnitIds = readonly string[] | 'any'
 
 /**
  * Returns the capacity in which the actor may sign a step, or null if they may not. Holding the office takes precedence

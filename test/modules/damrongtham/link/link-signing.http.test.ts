@@ -3,6 +3,7 @@ import {parseNamesAtSubmission} from '#services/approvals'
 import {referralLetterInput, setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 import {createLetterEditingActions} from '../../../support/modules/damrongtham/rewording.ts'
 import {storeAsEarlierRelease} from '../../../support/services/earlier-request.ts'
+import {findSignatureFormLink, signatureScan, submitSignatureForm} from '../../../support/services/signatures.ts'
 import {buildNamedPdfUpload} from '../../../support/services/stored-files.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../../support/services/wording.ts'
 
