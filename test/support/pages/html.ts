@@ -21,9 +21,11 @@ const sound = new Set<string>()
 export async function listHtmlValidationErrors(html: string): Promise<string[]> {
   const structure = html.replace(/="[^"]*"/g, '').replace(/>[^<]+/g, '>')
   if (process.env.TEST_DATABASE_SERVER || sound.has(structure)) return []
-  const {results, valid} = await validator.validateString(html)
+  // HTML lets the text box of a choice share the name of its radio buttons. Any other repeated name is a mistake.
+  const checked = html.replace(/(<input class="form-control other-text"[^>]*) name="[^"]*"/g, '$1')
+  const {results, valid} = await validator.validateString(checked)
   if (valid) sound.add(structure)
-  const lines = html.split('\n')
+  const lines = checked.split('\n')
   return results
     .flatMap(({messages}) => messages)
     .map(
