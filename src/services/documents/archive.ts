@@ -73,11 +73,14 @@ export async function findEditionSignature(
   return signature ?? signed
 }
 
-/** A document from before the archive was printed for the holder of the office, whatever was delegated. */
-function withOfficeHolderAsSigner(drawn: BuiltDocument): BuiltDocument {
-  const [usual, ...others] = drawn.signing?.signers ?? []
-  const holder = usual?.capacity === 'delegated' && others.find(({capacity}) => capacity === 'holder')
-  return holder ? {...drawn, model: replaceSignatureInModel(drawn.model, usual, holder)} : drawn
+/** Unless its signer is stated, a document from before the archive names the holder of the office, whatever was delegated. */
+function withEarlierSigner(drawn: BuiltDocument, statedId: IssueOptions['signerId']): BuiltDocument {
+  const signers = drawn.signing?.signers ?? []
+  const [usual] = signers
+  const signer =
+    signers.find(({id}) => id === statedId) ??
+    (usual?.capacity === 'delegated' && signers.find(({capacity}) => capacity === 'holder'))
+  return usual && signer ? {...drawn, model: replaceSignatureInModel(drawn.model, usual, signer)} : drawn
 }
 
 /**
@@ -96,7 +99,7 @@ export async function archiveIssuedDocument(
   const {draft = {kind: form.name, subjectId}} = issued
   const signature = await findEditionSignature(tx, draft, shipped, issued, previous)
   const drawn = issued.afterwards
-    ? withOfficeHolderAsSigner(shipped)
+    ? withEarlierSigner(shipped, issued.signerId)
     : await applyWording(tx.db, draft.kind, draft.subjectId, shipped, signature)
   const stationery = issued.afterwards ? blankStationery : await readStationery(tx.db, tx.today)
   const main = renderDocumentForArchive(deps, form.view, drawn.model, stationery)

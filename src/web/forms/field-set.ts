@@ -52,8 +52,11 @@ export function buildFormWidgets(
 ) {
   const visible: FieldDefinition[] = []
   const hidden: FieldDefinition[] = []
-  for (const [name, {widget}] of flattenFormFields(fields)) {
+  for (const [name, {widget, schema}] of flattenFormFields(fields)) {
     if (changes[name] === null) continue
+    // A browser sends the name of such a field twice: for the chosen button, and for the text box.
+    if (changes[name]?.other && !schema.safeParse(['', 'text']).success)
+      throw new Error(`the field ${name} takes another text, so declare it with field.choiceOrText`)
     const {
       label = `${messages}.field.${name}`,
       help,

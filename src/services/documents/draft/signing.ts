@@ -14,9 +14,12 @@ import {childElements, type DocumentElement, getNodeText, hasClass, replaceEleme
 /** The lines under a signature. `name` is null if the name is left blank, to be written in by hand. */
 export type SignatureBlock = {name: string | null; lines: string[]}
 
-/** A `Signer`, or an office whose name is left blank. `id` names the office and the person, in whichever capacity. */
+/**
+ * A `Signer`, or an office whose name is left blank. `id` names the office and the person, in whichever capacity. A
+ * committee's officer has no `office`.
+ */
 export type DocumentSigner = SignatureBlock &
-  Pick<Signer, 'office' | 'capacity'> & {id: string; personId?: string; mandate?: Signer['mandate']}
+  Partial<Pick<Signer, 'office' | 'mandate'>> & {id: string; personId?: string; capacity: Signer['capacity']}
 
 /** The fields of a view model that the partial `paper/signature` prints. `signer` is the position. */
 export type SignatureModel = {signature: string[]; signerName: string | null; signer: string}
