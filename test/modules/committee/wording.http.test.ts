@@ -53,7 +53,7 @@ test('a sent letter about a resolution keeps its edited wording, and an extract 
   )
   await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบร่างประกาศ พ.ศ. ....'})
   const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
-  const input = {addressee: 'คลังจังหวัด', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}
+  const input = {addressee: 'คลังจังหวัด', text: 'จึงเรียนมาเพื่อโปรดทราบ'}
   await postAcceptedForm(t, secretary, `/resolutions/${resolution.id}/letters`, input)
   const {id} = await deps.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
   const letter = `/resolutions/${resolution.id}/letters/${id}`

@@ -227,7 +227,7 @@ test('a secret agenda item is omitted from emailed invitations, minutes and lett
   for (const got of [invited, minutes].flatMap(Object.values)) t.notRegex(await textOf(got), /ลงโทษทางวินัย/)
 
   const resolutions = await deps.db.selectFrom('resolution').select('id').orderBy('id').execute()
-  const labels = {concerned: 'เทศบาล', addressee: 'นายกเทศมนตรี', text: 'เพื่อทราบ', signer: 'ประธาน', sentOn: '15/1/2570'}
+  const labels = {concerned: 'เทศบาล', addressee: 'นายกเทศมนตรี', text: 'เพื่อทราบ', sentOn: '15/1/2570'}
   for (const {id} of resolutions)
     await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, {...labels, letter: 'มห 55'})
   t.regex(await textOf((await sent(0, pages[0])).outside), /มห 55[\s\S]*แนวทางการพัฒนา/)

@@ -15,9 +15,9 @@ import {
 import {loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
-import {findSeatHolderName, secretaryRolesByPreference} from '../committee/chair.ts'
 import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {loadCommitteeLetterSigning} from '../committee/letter-signing.ts'
 import {hasReducedQuorum} from '../room/sitting.ts'
 import {buildMeetingHeading, getMeetingCommitteeRef, highestSecrecyLabel} from './agenda.paper.ts'
 import {type MeetingRow, meetingById, meetings} from './meeting.store.ts'
@@ -37,20 +37,17 @@ export const invitationTemplate: DocumentTemplate = {
     const row = await meetingById(db, id)
     if (!row) return null
     const {office} = await loadOfficeNames(deps, db, row.unitId)
-    const signerName = await findSeatHolderName(
-      db,
-      row.committeeId,
-      secretaryRolesByPreference,
-      row.noticeSentOn ?? deps.clock.today(),
-    )
+    // An inquiry may concern the holder of an office, so only its own officers sign for it.
+    const letter = {...row, usual: 'secretary', hasOffices: !isInquiryCommittee(row), day: row.noticeSentOn} as const
+    const signing = await loadCommitteeLetterSigning(deps, db, letter)
     const {document, wording} = invitationBody(row)
     const drawn = {
-      model: {...invitationSheet(row, office, document), signerName},
+      model: {...invitationSheet(row, office, document), ...signing.model},
       wording,
       named: [getMeetingCommitteeRef(row)],
     }
     const edited = await applyWording(db, invitationTemplate.name, id, drawn)
-    return {...drawn, model: {...drawn.model, secrecy: await findInvitationSecrecy(db, row, edited.model)}}
+    return {...drawn, signing, model: {...drawn.model, secrecy: await findInvitationSecrecy(db, row, edited.model)}}
   },
   async requireAuthor(_, db, {ability}, id) {
     const row = await meetings.require(db, ability, id, 'edit')
@@ -146,7 +143,6 @@ function invitationSheet(row: MeetingRow, office: string, document: DocumentBody
     enclosure: 'ระเบียบวาระการประชุมและเอกสารประกอบ จำนวน 1 ชุด',
     document: toDocumentView(document),
     responsibleUnit: formatSecretariatName(row.committeeName),
-    signer: `เลขานุการ${committee}`,
   }
 }
 

@@ -3,6 +3,7 @@ import {conflict, notFound} from '#lib'
 import {provinceOfUnit} from '#modules/personnel'
 import {
   archiveSignedDocument,
+  chooseDocumentSigner,
   listDocumentEditions,
   loadDocumentEdition,
   resetLetterFields,
@@ -44,6 +45,11 @@ async function archiveLetter(
   await archiveSignedDocument(tx, deps, oversightLetterTemplate, {subjectId: id, record, on, afterwards}, original)
 }
 
+async function chooseDraftSigner(tx: Tx, deps: Deps, id: string, signerId: string | null | undefined): Promise<void> {
+  const signing = signerId && (await oversightLetterTemplate.draw(deps, tx.db, id))?.signing
+  if (signing) await chooseDocumentSigner(tx, {kind: oversightLetterTemplate.name, subjectId: id}, signing, signerId)
+}
+
 /**
  * Records a committee's letter about a project. With `visitId`, the letter reports what that site visit found, and
  * otherwise it gives advice. A letter without a number and date is saved as a draft.
@@ -54,7 +60,7 @@ export async function recordOversightLetter(
   deps: Deps,
   projectId: string,
   visitId: string | null,
-  {signer: _, scan, signerChanges, ...input}: OversightLetterInput & SignedOriginalScanInput,
+  {signer, scan, signerChanges, ...input}: OversightLetterInput & SignedOriginalScanInput,
 ): Promise<string> {
   const {unitId} = await lockEditableProject(tx, projectId)
   if (visitId !== null) {
@@ -75,7 +81,13 @@ export async function recordOversightLetter(
   }
   const id = await oversightLetters.add(tx, row, letter ? sentEvent(visitId) : 'letter-drafted', {unitId})
   if (letter)
-    await archiveLetter(tx, deps, {id, projectId, unitId}, {on: row.sentOn, afterwards: true, scan, signerChanges})
+    await archiveLetter(
+      tx,
+      deps,
+      {id, projectId, unitId},
+      {on: row.sentOn, afterwards: true, signer, scan, signerChanges},
+    )
+  else await chooseDraftSigner(tx, deps, id, signer)
   return id
 }
 
@@ -95,13 +107,7 @@ export async function changeOversightLetter(
   tx: Tx,
   deps: Deps,
   which: LetterRef,
-  {
-    version,
-    signer: _,
-    scan,
-    signerChanges,
-    ...input
-  }: OversightLetterInput & SignedOriginalScanInput & {version: number},
+  {version, signer, scan, signerChanges, ...input}: OversightLetterInput & SignedOriginalScanInput & {version: number},
 ): Promise<void> {
   const {unitId, row} = await lockEditableLetter(tx, which.projectId, which.id, version)
   const sentOn = input.sentOn ?? row.sentOn
@@ -116,10 +122,11 @@ export async function changeOversightLetter(
   if (changes.addressee !== row.addressee || changes.ownerUnitId !== row.ownerUnitId)
     await resetLetterFields(tx, {kind: oversightLetterTemplate.name, subjectId: row.id}, ['to'])
   const [first] = await listDocumentEditions(tx.db, oversightLetterTemplate.name, row.id)
+  if (isDraftLetter(changes)) return chooseDraftSigner(tx, deps, row.id, signer)
   if (!isIssuing && !first) return
   const archived = first && (await loadDocumentEdition(tx.db, oversightLetterTemplate.name, row.id, first.edition))
   const afterwards = archived?.afterwards === 1
-  await archiveLetter(tx, deps, {...which, unitId}, {on: sentOn, afterwards, scan, signerChanges})
+  await archiveLetter(tx, deps, {...which, unitId}, {on: sentOn, afterwards, signer, scan, signerChanges})
 }
 
 /** Records the answer to a letter, or corrects it. */

@@ -10,8 +10,8 @@ import {
 } from '#services/documents'
 import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay, parseTextIntoBlocks} from '#thai'
-import {findSeatHolderName} from '../committee/chair.ts'
 import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
+import {loadCommitteeLetterSigning} from '../committee/letter-signing.ts'
 import {agencyHeadLabel} from './letter.page.ts'
 import {findLetterWithProject, type LetterWithProject} from './letter.store.ts'
 import {
@@ -75,6 +75,15 @@ async function addresseePost(
   return letter.ownerUnitId ? formatOfficePosition('unit-head', names) : agencyHeadLabel(project, thai)
 }
 
+/** Loads the signers of a letter. The committee oversees the province's offices, so none of them signs for it. */
+export const loadOversightLetterSigning = (
+  deps: Deps,
+  db: Reader,
+  {id: committeeId, name: committeeName}: {id: string; name: string},
+  unitId: string,
+  day?: Day,
+) => loadCommitteeLetterSigning(deps, db, {committeeId, committeeName, unitId, usual: 'chair', hasOffices: false, day})
+
 export const oversightLetterTemplate: DocumentTemplate = {
   name: letterDocumentKind,
   view: 'committee/resolution/letter',
@@ -84,6 +93,7 @@ export const oversightLetterTemplate: DocumentTemplate = {
     const {letter, project, committee, visit} = found
     const sent = isDraftLetter(letter) ? null : letter
     const {document, wording} = letterBody(found)
+    const signing = await loadOversightLetterSigning(deps, db, committee, project.unitId, sent?.sentOn)
     const model = {
       title: `${visit ? 'แจ้งผล' : 'ข้อเสนอแนะจาก'}การสอดส่อง${projectTitle(project.name)}`,
       crumbs: [],
@@ -95,11 +105,10 @@ export const oversightLetterTemplate: DocumentTemplate = {
       to: await addresseePost(deps, db, found),
       enclosure: null,
       document: toDocumentView(document),
-      signerName: await findSeatHolderName(db, committee.id, ['chair'], sent?.sentOn ?? deps.clock.today()),
-      signer: thai('resolutionLetter.signer', {committee: prependSpaceIfAbbreviated(committee.name)}),
+      ...signing.model,
       responsibleUnit: formatSecretariatName(committee.name),
     }
-    return {model, wording, named: [{kind: 'Committee', id: committee.id, name: committee.name}]}
+    return {model, wording, signing, named: [{kind: 'Committee', id: committee.id, name: committee.name}]}
   },
   async requireAuthor(_, db, {ability}, id) {
     const {letter, committee} = orNotFound(await findLetterWithProject(db, id))

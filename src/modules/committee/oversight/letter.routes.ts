@@ -1,5 +1,5 @@
-import type {Deps} from '#core'
-import {notFound} from '#lib'
+import {type Deps, rowById} from '#core'
+import {notFound, orNotFound} from '#lib'
 import {
   buildDraftLinksNotice,
   findLastEditionNumber,
@@ -22,7 +22,7 @@ import {
   recordOversightAnswer,
   recordOversightLetter,
 } from './letter.actions.ts'
-import {oversightLetterTemplate} from './letter.paper.ts'
+import {loadOversightLetterSigning, oversightLetterTemplate} from './letter.paper.ts'
 import {listLettersAndDrafts, listSentOversightLetters} from './letter.store.ts'
 import {isDraftLetter, letterPrintPath, oversightAddressees} from './letter.ts'
 import {wasLetterAddresseeChanged} from './letter-document.ts'
@@ -73,6 +73,16 @@ export function oversightLetterRoutes(router: Routes, deps: Deps): void {
         day: 'sentOn',
         number: 'letter',
         subjectId: ({letter}) => letter?.id ?? '',
+        async signing({committeeId, unitId, letter}) {
+          const committee = orNotFound(await rowById(deps.db, 'committee', committeeId))
+          return loadOversightLetterSigning(
+            deps,
+            deps.db,
+            committee,
+            unitId,
+            isSent(letter) ? letter?.sentOn : undefined,
+          )
+        },
       }),
       suggest: ({letter, ...project}) => (letter ? null : findAgencyUnit(deps, project)),
       version: ({letter}) => letter?.version,

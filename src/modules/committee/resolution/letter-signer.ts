@@ -1,17 +1,19 @@
-// Decides who signs a notice of a resolution, from the position that the secretary typed.
+// Decides who signs a notice of a resolution. A letter stores its signer's position, and its draft the chosen person.
 import type {Deps, Reader} from '#core'
-import {loadDocumentSigning} from '#services/documents'
-import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
+import {type DocumentSigner, type DocumentSigning, toSignatureModel} from '#services/documents'
+import {formatSignerNameLine} from '#services/signatures'
 import {type Day, isSameName} from '#thai'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {findSeatHolderName, secretaryRolesByPreference} from '../committee/chair.ts'
+import {loadCommitteeLetterSigning} from '../committee/letter-signing.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {listItemRecusals, type ResolutionForLetter} from './resolution-letter.store.ts'
 
-type SignedLetter = {signer: string; sentOn: Day | null}
+/** `signer` is the position that a stored letter bears. */
+type SignedLetter = {signer?: string | undefined; sentOn: Day | null}
 
-const signingOffices = ['governor', 'deputy-governor', 'head-of-office'] as const
+export const getSignerPosition = ({lines}: DocumentSigner): string => lines.at(-1) ?? ''
 
 /** Lists the names of the people whom the item concerns, and of the members who were recused from it. */
 async function listBarredNames(db: Reader, {itemId, committeeId, heldOn}: ResolutionForLetter): Promise<string[]> {
@@ -21,30 +23,59 @@ async function listBarredNames(db: Reader, {itemId, committeeId, heldOn}: Resolu
   return people.map(({name}) => name)
 }
 
-/** Loads the signers of a letter in the name of an office. Returns undefined for any other position, such as the chair. */
-export async function loadResolutionLetterSigning(
+/** Builds a `DocumentSigning` whose every list passes through `select`, which must leave at least one signer. */
+function selectSigners(
+  signing: DocumentSigning,
+  select: (signers: DocumentSigner[]) => DocumentSigner[],
+): DocumentSigning {
+  const signers = select(signing.signers) as DocumentSigning['signers']
+  return {
+    unitId: signing.unitId,
+    signers,
+    model: toSignatureModel(signers[0]),
+    listSignersOn: async (day) => select(await signing.listSignersOn(day)),
+    listRecentSigners: async () => select(await signing.listRecentSigners()),
+  }
+}
+
+/**
+ * Loads everybody who may sign a letter. Earlier releases let the secretary type any position. If no signer has a stored
+ * letter's position, that position is offered too, with the name of the officer whom it describes.
+ */
+export async function loadPossibleSigners(
   deps: Deps,
   db: Reader,
   resolution: ResolutionForLetter,
-  {signer, sentOn}: SignedLetter,
-) {
-  const {unitId} = resolution
-  const names = await loadOfficeNames(deps, db, unitId)
-  const office = signingOffices.find((each) => formatOfficePosition(each, names) === signer)
-  if (!office) return undefined
+  {signer: position, sentOn: day}: SignedLetter,
+): Promise<DocumentSigning> {
   const barred = await listBarredNames(db, resolution)
-  return loadDocumentSigning(deps, db, {
-    offices: [office],
-    unitId,
-    matter: 'committee-letters',
-    day: sentOn,
-    isBarred: ({name}) => barred.some((each) => isSameName(each, name)),
+  const isBarred = (name: string) => barred.some((each) => isSameName(each, name))
+  const signing = await loadCommitteeLetterSigning(deps, db, {
+    ...resolution,
+    usual: 'chair',
+    hasOffices: true,
+    day,
+    isBarred,
   })
+  if (position === undefined) return signing
+  const capacities = parseSignerCapacities(position, resolution.committeeName)
+  const name = await findSeatHolderName(db, resolution.committeeId, capacities, day ?? deps.clock.today())
+  const stored: DocumentSigner = {id: 'stored', name, capacity: 'holder', lines: [formatSignerNameLine(name), position]}
+  return selectSigners(signing, (signers) =>
+    signers.some((each) => getSignerPosition(each) === position) ? signers : [stored, ...signers],
+  )
 }
 
-/** Finds the member who holds the typed position on the committee, such as its chair. */
-export const findCommitteeSignerName = (db: Reader, resolution: ResolutionForLetter, post: string, day: Day) =>
-  findSeatHolderName(db, resolution.committeeId, parseSignerCapacities(post, resolution.committeeName), day)
+/** Loads those who may sign a stored letter in the position that it bears. */
+export const loadResolutionLetterSigning = async (
+  deps: Deps,
+  db: Reader,
+  resolution: ResolutionForLetter,
+  letter: SignedLetter & {signer: string},
+) =>
+  selectSigners(await loadPossibleSigners(deps, db, resolution, letter), (signers) =>
+    signers.filter((each) => getSignerPosition(each) === letter.signer),
+  )
 
 /**
  * Returns the committee roles, such as chair, that match the title typed for a letter's signer. Returns an empty list

@@ -1,6 +1,6 @@
 // The form fields and actions of the letter that gives notice of a resolution.
 import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx, translator} from '#core'
-import {conflict, notFound, orNotFound} from '#lib'
+import {conflict, newId, notFound, orNotFound} from '#lib'
 import {listRecordDeliveries} from '#services/dispatch'
 import {archiveSignedDocument, chooseDocumentSigner, resetLetterFields, signedOriginalFields} from '#services/documents'
 import {type Day, isSameNormalisedText} from '#thai'
@@ -8,7 +8,7 @@ import {field, type Input} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
-import {loadResolutionLetterSigning} from './letter-signer.ts'
+import {getSignerPosition, loadPossibleSigners} from './letter-signer.ts'
 import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {buildTaskRequestParagraphs, filterTasksByOwner, resolutionLetterTemplate} from './resolution-letter.page.ts'
@@ -24,7 +24,6 @@ export const resolutionLetterFields = {
   addressee: field.text(255, {help: 'resolutionLetter.field.addresseeHelp'}),
   text: field.textarea(20_000, {help: 'resolutionLetter.field.textHelp', rows: 6}),
   enclosure: field.text(2000, {optional: true}),
-  post: field.text(240, {label: 'resolutionLetter.field.signer'}),
   letter: field.text(120, {help: 'resolutionLetter.field.letterHelp', optional: true}),
   sentOn: field.actDay({optional: true}),
   ...signedOriginalFields,
@@ -59,15 +58,36 @@ async function lockEditableResolution(tx: Tx, id: string): Promise<ResolutionFor
   return row
 }
 
+/**
+ * Stores who signs a letter, and returns the position that the letter then bears. Without a choice, a stored letter keeps
+ * its position, and a new letter gets the usual signer's.
+ * @throws Refusal invalid if the chosen person may not sign on the letter's date
+ */
+async function chooseSigner(
+  tx: Tx,
+  deps: Deps,
+  resolution: ResolutionForLetter,
+  letter: {id: string; signer?: string; sentOn: Day | null},
+  signerId: string | null,
+): Promise<string> {
+  const signing = await loadPossibleSigners(deps, tx.db, resolution, letter)
+  if (!signerId) return letter.signer ?? getSignerPosition(signing.signers[0])
+  const address = {kind: resolutionLetterTemplate.name, subjectId: letter.id}
+  return getSignerPosition(await chooseDocumentSigner(tx, address, signing, signerId))
+}
+
 /** Drafts a letter, or records one that was already sent. */
 export async function addResolutionLetter(
   tx: Tx,
   deps: Deps,
   resolutionId: string,
-  {reason: _, post, signer, scan, signerChanges, ...input}: LetterInput,
+  {reason: _, signer, scan, signerChanges, ...input}: LetterInput,
 ): Promise<void> {
-  const {unitId} = await lockEditableResolution(tx, resolutionId)
-  const id = await resolutionLetters.add(tx, {...input, signer: post, resolutionId}, 'letter-written', {unitId})
+  const resolution = await lockEditableResolution(tx, resolutionId)
+  const {unitId} = resolution
+  const id = newId()
+  const position = await chooseSigner(tx, deps, resolution, {id, sentOn: input.sentOn}, signer)
+  await resolutionLetters.add(tx, {...input, signer: position, resolutionId}, 'letter-written', {unitId}, id)
   await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, signer, scan, signerChanges})
 }
 
@@ -80,28 +100,27 @@ export async function changeResolutionLetter(
   deps: Deps,
   resolutionId: string,
   id: string,
-  {version, reason, post, signer: statedId, scan, signerChanges, ...typed}: LetterInput & {version: number},
+  {version, reason, signer, scan, signerChanges, ...input}: LetterInput & {version: number},
 ): Promise<void> {
-  const input = {...typed, signer: post}
   const resolution = await lockEditableResolution(tx, resolutionId)
   const {unitId} = resolution
   const row = (await listResolutionLetters(tx.db, resolutionId)).find((each) => each.id === id)
   if (!row) throw notFound()
   assertVersionUnchanged(row, version)
-  await resolutionLetters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
+  const position = await chooseSigner(tx, deps, resolution, {...row, sentOn: input.sentOn}, signer)
+  await resolutionLetters.change(tx, row, {...input, signer: position}, 'letter-changed', {
+    unitId,
+    ...(reason && {reason}),
+  })
   const address = {kind: resolutionLetterTemplate.name, subjectId: id}
   if (input.addressee !== row.addressee) await resetLetterFields(tx, address, ['to'])
   if (input.enclosure !== row.enclosure) await resetLetterFields(tx, address, ['enclosed'])
-  const signing = await loadResolutionLetterSigning(deps, tx.db, resolution, input)
-  // The form offered the signers of the saved position, so another position begins with its usual signer.
-  const signerId = input.signer === row.signer ? statedId : (signing?.signers[0].id ?? null)
-  if (signing && signerId && input.sentOn === null) await chooseDocumentSigner(tx, address, signing, signerId)
   const isSamePaper = row.sentOn !== null && isSameNormalisedText(row.text, input.text)
   await archiveIfSent(
     tx,
     deps,
     {id, resolutionId, unitId},
-    {...input, reason, signer: signerId, scan, signerChanges, isSamePaper},
+    {...input, reason, signer, scan, signerChanges, isSamePaper},
   )
 }
 

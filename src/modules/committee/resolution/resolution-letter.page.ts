@@ -18,7 +18,7 @@ import {groupResolutionTasks} from '../assignment/assignment.ts'
 import {letterAddresseeByUnitGroup} from '../assignment/owner.ts'
 import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
-import {findCommitteeSignerName, loadResolutionLetterSigning} from './letter-signer.ts'
+import {loadResolutionLetterSigning} from './letter-signer.ts'
 import {listResolutionTasks, resolutions} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {findLetterWithResolution, type ResolutionForLetter, wasTaskCorrectedSince} from './resolution-letter.store.ts'
@@ -29,20 +29,6 @@ import type {ResolutionLetterTable} from './tables.ts'
 const thai = translator('th')
 
 export const resolutionItemPath = ({itemId, meetingId}: ResolutionForLetter) => agendaItemPath({id: itemId, meetingId})
-
-/**
- * Returns the default text and signer of a new letter. The text lists the tasks assigned to the party concerned, with a
- * reminder if any is overdue.
- */
-export const defaultResolutionLetter = (
-  resolution: ResolutionForLetter,
-  tasks: readonly ResolutionTaskTable[],
-  concerned: string,
-  today: string,
-) => ({
-  text: buildTaskRequestParagraphs(tasks, concerned, today),
-  post: thai('resolutionLetter.signer', {committee: prependSpaceIfAbbreviated(resolution.committeeName)}),
-})
 
 export const filterTasksByOwner = (tasks: readonly ResolutionTaskTable[], concerned: string) =>
   tasks.filter(({who, groupName}) => who === concerned || groupName === concerned)
@@ -82,11 +68,14 @@ export const resolutionLetterTemplate: DocumentTemplate = {
     const names = await loadOfficeNames(deps, db, resolution.unitId)
     const {committeeId, committeeName} = resolution
     const named = [{kind: 'Committee', id: committeeId, name: committeeName}]
-    const day = letter.sentOn ?? deps.clock.today()
     const signing = await loadResolutionLetterSigning(deps, db, resolution, letter)
-    const signature = signing?.model ?? {signerName: await findCommitteeSignerName(db, resolution, letter.signer, day)}
     const {document, wording} = letterBody(resolution, letter)
-    return {model: {...letterSheet(resolution, letter, names.office, document), ...signature}, wording, signing, named}
+    return {
+      model: {...letterSheet(resolution, letter, names.office, document), ...signing.model},
+      wording,
+      signing,
+      named,
+    }
   },
   async requireAuthor(_, db, {ability}, id) {
     const {letter} = orNotFound(await findLetterWithResolution(db, id))
@@ -189,6 +178,5 @@ function letterSheet(
     // `isResolutionLetterOutdated` reads these lines from the archived letter.
     resolved: resolvedLines(resolution),
     responsibleUnit: formatSecretariatName(committeeName),
-    signer: row.signer,
   }
 }

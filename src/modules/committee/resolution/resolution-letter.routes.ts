@@ -1,7 +1,13 @@
 import {can, type Deps, translator} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {findUnitByName} from '#modules/personnel'
-import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signerNote} from '#services/documents'
+import {
+  buildDraftLinksNotice,
+  proposeDocumentSigner,
+  showIssuedDocument,
+  signedDocumentPart,
+  signerNote,
+} from '#services/documents'
 import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {
   type Ctx,
@@ -15,6 +21,7 @@ import {
 } from '#web'
 import {formatSecretDocumentTitle} from '../agenda/download-name.ts'
 import {letterAddresseeByUnitGroup} from '../assignment/owner.ts'
+import {loadPossibleSigners, loadResolutionLetterSigning} from './letter-signer.ts'
 import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {
@@ -25,14 +32,15 @@ import {
   validateResolutionLetter,
 } from './resolution-letter.actions.ts'
 import {
-  defaultResolutionLetter,
+  buildTaskRequestParagraphs,
   isResolutionLetterOutdated,
   resolutionItemPath,
   resolutionLetterTemplate,
 } from './resolution-letter.page.ts'
-import {findResolutionForLetter, listResolutionLetters} from './resolution-letter.store.ts'
+import {findResolutionForLetter, listResolutionLetters, type ResolutionForLetter} from './resolution-letter.store.ts'
 import {resolutionLetterPath, resolutionLettersPath} from './resolution-letter.ts'
 import {hasUnfilledTemplatePlaceholder} from './resolution-wording.ts'
+import type {ResolutionLetterTable} from './tables.ts'
 
 const lettersRoute = resolutionLettersPath(':id')
 const letterRoute = `${lettersRoute}/:letter`
@@ -57,16 +65,11 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
       fields: resolutionLetterFields,
       widgets: ({entry: letter}) => (letter?.sentOn ? {scan: null, signerChanges: null} : {reason: null}),
       async values({entry: letter, ...resolution}, ctx) {
-        if (letter) return {...letter, post: letter.signer, signer: null}
+        if (letter) return {...letter, signer: null}
         const concerned = readConcernedName(ctx, null)
-        const draft = defaultResolutionLetter(
-          resolution,
-          await listResolutionTasks(deps.db, resolution.id),
-          concerned,
-          deps.clock.today(),
-        )
+        const tasks = await listResolutionTasks(deps.db, resolution.id)
         return {
-          ...draft,
+          text: buildTaskRequestParagraphs(tasks, concerned, deps.clock.today()),
           addressee:
             letterAddresseeByUnitGroup.get(concerned) ?? (await findUnitHeadTitle(deps, concerned)) ?? concerned,
         }
@@ -85,11 +88,18 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
         lead: resolution.title,
         hidden: [{name: 'concerned', value: readConcernedName(ctx, letter)}],
       }),
-      part: signedDocumentPart<{entry: {id: string} | null}>(deps, resolutionLetterTemplate, {
-        day: 'sentOn',
-        number: 'letter',
-        subjectId: ({entry}) => entry?.id ?? '',
-      }),
+      // A stored letter's own signer takes the place of the last choice for such letters.
+      suggest: async ({entry, ...resolution}) => entry && {signer: await findLetterSignerId(deps, resolution, entry)},
+      part: signedDocumentPart<ResolutionForLetter & {entry: ResolutionLetterTable | null}>(
+        deps,
+        resolutionLetterTemplate,
+        {
+          day: 'sentOn',
+          number: 'letter',
+          subjectId: ({entry}) => entry?.id ?? '',
+          signing: ({entry, ...resolution}) => loadPossibleSigners(deps, deps.db, resolution, entry ?? {sentOn: null}),
+        },
+      ),
       check: (input, resolution) => validateResolutionLetter(input, resolution.resolvedOn, deps.clock.today()),
       run: (tx, {id, entry: letter}, input, {version}) =>
         letter
@@ -126,6 +136,11 @@ async function requireEditableResolution(ctx: Ctx, deps: Deps) {
   const resolution = orNotFound(await findResolutionForLetter(deps.db, ability, idParam(ctx)))
   if (!can(ability, 'edit', resolutionSubject, resolution)) throw forbidden()
   return resolution
+}
+
+async function findLetterSignerId(deps: Deps, resolution: ResolutionForLetter, letter: ResolutionLetterTable) {
+  const signing = await loadResolutionLetterSigning(deps, deps.db, resolution, letter)
+  return proposeDocumentSigner(deps.db, {kind: resolutionLetterTemplate.name, subjectId: letter.id}, signing)
 }
 
 const readConcernedName = (ctx: Ctx, letter: {concerned: string | null} | null): string =>

@@ -26,6 +26,7 @@ export type ResolutionLetterTable = CommitteeRecordMetadataColumns & {
   sentOn: string | null
   enclosure: string | null
   text: string
+  /** The position in which the letter is signed. */
   signer: string
   version: number
 }

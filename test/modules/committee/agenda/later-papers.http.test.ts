@@ -18,7 +18,7 @@ test('correcting a task’s deadline updates an unedited draft letter about the 
   const path = `/resolutions/${id}/letters`
   const {addressee, text} = (await secretary.getJson(`${path}/new?to=${encodeURIComponent(who)}`)).json().form.fields
   t.regex(addressee.value, /^หัวหน้า/)
-  const draft = {concerned: who, addressee: addressee.value, text: text.value, signer: 'ประธาน'}
+  const draft = {concerned: who, addressee: addressee.value, text: text.value}
   await postAcceptedForm(t, secretary, path, draft)
   await postAcceptedForm(t, secretary, path, {...draft, text: `${draft.text} ด้วย`})
   await postAcceptedForm(t, secretary, path, {...draft, letter: 'มห 1', sentOn: '15/1/2570'})

@@ -217,7 +217,7 @@ test('the time and place of a past meeting can be corrected, and a mistaken lett
   t.regex(JSON.stringify((await page(meeting)).facts), /13.30.*ห้องภูผาเทิบ/)
 
   const {id, itemId} = await deps.db.selectFrom('resolution').selectAll().executeTakeFirstOrThrow()
-  const letter = {addressee: 'นายอำเภอ', text: 'เพื่อทราบ', signer: 'ประธาน', letter: 'ว 55', sentOn: '12/1/2570'}
+  const letter = {addressee: 'นายอำเภอ', text: 'เพื่อทราบ', letter: 'ว 55', sentOn: '12/1/2570'}
   await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, letter)
   const [removal = ''] =
     /\/resolutions[\w/]+removal/.exec((await secretary.get(`${meeting}/items/${itemId}`)).text) ?? []

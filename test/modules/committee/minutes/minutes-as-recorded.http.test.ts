@@ -36,7 +36,6 @@ test('a defeated motion and the decision taken instead are separate texts, which
   await post(`/resolutions/${id}/letters`, {
     addressee: 'นายดำ',
     text: 'เพื่อทราบ',
-    signer: 'ประธาน',
     letter: 'มห 1',
     sentOn: '15/1/2570',
   })
@@ -148,7 +147,7 @@ test('minutes that were sent with an earlier release’s wording are not reworde
     .set({document: JSON.stringify(older)})
     .execute()
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
-  await post(`/resolutions/${id}/letters`, {addressee: 'นายดำ', text: 'เพื่อทราบ', signer: 'ประธาน'})
+  await post(`/resolutions/${id}/letters`, {addressee: 'นายดำ', text: 'เพื่อทราบ'})
   t.deepEqual(await minutes(), {...older, course: []})
   for (const path of ['minutes', 'minutes/print']) t.regex((await secretary.get(`${meeting}/${path}`)).text, /ถ้อยคำเดิม/)
 })

@@ -13,7 +13,7 @@ import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const lost = {way: 'show', for: '2', against: '4', text: motionText}
 const plan = {heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้อง 1'}
-const letter = {addressee: 'นายดำ', text: 'เพื่อทราบ', signer: 'ประธาน', letter: 'มห 1', sentOn: '15/1/2570'}
+const letter = {addressee: 'นายดำ', text: 'เพื่อทราบ', letter: 'มห 1', sentOn: '15/1/2570'}
 const hours = {opened: '09:00', ended: '10:00'}
 
 /** Sets up a meeting in progress, with its first agenda item under discussion. */

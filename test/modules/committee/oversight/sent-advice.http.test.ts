@@ -74,3 +74,20 @@ test('pages show the same addressee as the printed letter, and show the recorded
   await deps.db.updateTable('oversightLetter').set({id: newId()}).execute()
   t.is((await secretary.getJson(project)).json().letters[0].to, agencyHead)
 })
+
+test('a letter names the officer who was chosen, whether it is drafted first or entered after it was signed', async (t) => {
+  const {deps, secretary, project, signed} = await draftedAdvice(t)
+  const {version: _, letter, sentOn, ...advice} = signed
+  const options = await readSignerOptions(t, secretary, `${project}/advice`)
+  t.false(options.some(({value}) => value.startsWith('governor')))
+  const signer = options.find(({help}) => help?.startsWith('เลขานุการ'))
+  for (const sent of [{letter, sentOn}, {}]) {
+    await postAcceptedForm(t, secretary, `${project}/advice`, {...advice, ...sent, signer: signer?.value ?? ''})
+    const {id} = await deps.db
+      .selectFrom('oversightLetter')
+      .select('id')
+      .orderBy('id', 'desc')
+      .executeTakeFirstOrThrow()
+    t.true((await secretary.get(`${project}/letters/${id}/print`)).text.includes(`(${signer?.label})`))
+  }
+})

@@ -156,7 +156,7 @@ test('a resolution that a letter has announced cannot be removed, and the error 
   const {deps, items, plain, submit, record, post, minutes} = await setUpUnrecordedPastMeeting(t)
   await record({...plain, ...proceedingsRowInput(items[0], {outcome: 'resolved'})})
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
-  await post(`/resolutions/${id}/letters`, {addressee: 'นายดำ', text: 'เพื่อทราบ', signer: 'ประธาน'})
+  await post(`/resolutions/${id}/letters`, {addressee: 'นายดำ', text: 'เพื่อทราบ'})
   const answer = await submit({ended: '12.00', ...proceedingsRowInput(items[0], {outcome: 'noted'})})
   t.deepEqual(errorsIn(answer.text), ['outcome'])
   t.is((await minutes()).ends, 'เลิกประชุมเวลา 11.45 น.')

@@ -33,7 +33,7 @@ test('a letter to a party or a task’s assignee quotes the resolution verbatim,
   const {list} = (await secretary.getJson(untold[1].href)).json().form
   const drafted = Object.fromEntries(list.map(({name, value}: {name: string; value: string}) => [name, value]))
   t.regex(drafted.text, /^ขอให้ทำคำสั่งย้าย ภายในวันที่ 31 มกราคม พ\.ศ\. 2570\nจึงเรียนมาเพื่อโปรดดำเนินการ/)
-  t.regex(drafted.signer, /^ประธาน อ\.ก\.พ\./)
+  t.regex(drafted.signer, /^chair\./)
   const {name} = await deps.db
     .selectFrom('unit')
     .select('name')
@@ -83,7 +83,7 @@ test('a defeated motion is shown as defeated in the letter to its party, the min
   const vote = 'มีผู้เห็นชอบ 2 เสียง ไม่เห็นชอบ 4 เสียง และไม่มีผู้งดออกเสียง'
 
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
-  const written = {concerned: 'ปิติ ยินดี', addressee: 'ปิติ ยินดี', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}
+  const written = {concerned: 'ปิติ ยินดี', addressee: 'ปิติ ยินดี', text: 'จึงเรียนมาเพื่อโปรดทราบ'}
   await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, written)
   const letter = await deps.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
