@@ -300,6 +300,8 @@ export type ApprovalKind = {
    * these units may sign the request on paper.
    */
   concernedUnits?(db: Reader, subjectId: string): Promise<string[]>
+  /** Whether only the holder of the office, or somebody who acts for the holder, is proposed to approve the request. */
+  barsDelegates?(db: Reader, subjectId: string): Promise<boolean>
   /**
    * Returns the people who have a personal interest in the request. This is used to check for conflicts of interest
    * when a user records that the request was signed on paper.

@@ -42,7 +42,7 @@ export const findPendingSigner = async (deps: SignerDeps, db: Reader, address: R
 async function loadDraftSigners(deps: SignerDeps, db: Reader, document: RequestDocument) {
   const {signers: listed} = await loadDocumentSigning(deps, db, document)
   const signers = listed.map((signer) => ({...signer, id: signer.personId ?? signer.id}))
-  const step = {...document, office: listed[0].office}
+  const step = {...document, office: document.offices?.[0] ?? 'governor'}
   const expected = (await findPreviousSigner(db, step, signers, document.subjectId)) ?? (signers[0] as DocumentSigner)
   return {signers, expected, address: {kind: toDraftChoiceKind(step), subjectId: document.subjectId}}
 }

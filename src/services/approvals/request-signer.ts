@@ -90,7 +90,12 @@ export async function listExpectedSigners(
   step: DecisionStepTable,
   chosenId?: string,
 ): Promise<Signer[]> {
-  const signers = await listStepSigners(deps, db, step, deps.clock.today())
+  const signers = await excludeBarredDelegates(
+    deps,
+    db,
+    step,
+    await listStepSigners(deps, db, step, deps.clock.today()),
+  )
   if (signers.length < 2) return signers
   const withId = (wanted?: string | null) => signers.find(({id}) => id === wanted)
   const first =
@@ -98,6 +103,14 @@ export async function listExpectedSigners(
     withId(await findStepPrintoutSignerId(db, step)) ??
     (await findUsualSigner(deps, db, step, signers))
   return first ? [first, ...signers.filter((each) => each !== first)] : signers
+}
+
+/** Leaves out the delegates if the step decides a request that a delegate cannot approve. */
+async function excludeBarredDelegates(deps: SignerDeps, db: Reader, step: DecisionStepTable, signers: Signer[]) {
+  const {barsDelegates} = await loadApprovalKind(deps.modules, step.matter)
+  const request = barsDelegates && step.kind === 'decision' && (await decisionById(db, step.decisionId))
+  const isBarred = request && (await barsDelegates(db, request.subjectId))
+  return isBarred ? signers.filter(({capacity}) => capacity !== 'delegated') : signers
 }
 
 async function findUsualSigner(deps: SignerDeps, db: Reader, step: DecisionStepTable, signers: readonly Signer[]) {

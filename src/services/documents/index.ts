@@ -30,7 +30,7 @@ export {
 export {estimateTextWidthInLetters} from './column-widths.ts'
 export {applyWording} from './draft/apply-choices.ts'
 export {findStatedSignerId, pickDocumentSigner} from './draft/chosen-signer.ts'
-export {chooseDocumentSigner} from './draft/draft.actions.ts'
+export {chooseDocumentSigner, requireSigner} from './draft/draft.actions.ts'
 export {clearPrintout, findLastSignerChoice} from './draft/draft.store.ts'
 export {copyLetterFieldChanges, loadLetterFieldChanges, resetLetterFields} from './draft/letter-changes.ts'
 export {
@@ -77,7 +77,7 @@ export {
   loadEditionSignature,
   saveSignedOriginal,
 } from './original/original.actions.ts'
-export {type SignedOriginalScanInput, signedOriginalFields} from './original/original.fields.ts'
+export {type SignedOriginalScanInput, signedCopyFields, signedOriginalFields} from './original/original.fields.ts'
 export {findSignedOriginal, listSignedCopies, unarchivedDocumentType} from './original/original.store.ts'
 export {listDuplicateRegistryNumberQuestions} from './original/original.ts'
 export {proposeDocumentSigner, signedDocumentPart} from './original/signed-document-part.ts'

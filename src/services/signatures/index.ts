@@ -84,6 +84,7 @@ export {
   createSignerWidgets,
   optionalSignerField,
   signerCapacityFields,
+  signerField,
   signerWidget,
   validateSignerPost,
 } from './signer/signer.field.ts'

@@ -1,10 +1,11 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
-import {archiveSignedDocument, signedOriginalFields} from '#services/documents'
+import {archiveSignedDocument, requireSigner, signedCopyFields} from '#services/documents'
 import {certificateRegisterCode, issueRegisterNumber, type RegisterNumberRequest} from '#services/registers'
+import {optionalSignerField} from '#services/signatures'
 import {fullName} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {buildFieldError, optionalText} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {findVisibleOfficial, lockVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {isNotAppointed} from '../official/official-status.ts'
@@ -25,7 +26,7 @@ export const certificateRequestFields = {
 
 export const certificateAnswerFields = {
   outcome: field.radios(['issue', 'refuse'], 'certificate.verb', {label: 'certificate.outcome'}),
-  signer: field.custom({kind: 'select', label: 'certificate.signer', help: 'certificate.signerHelp'}, optionalText(60)),
+  signer: optionalSignerField,
   reason: field.textarea(2000, {
     label: 'certificate.reason',
     help: 'certificate.reasonHelp',
@@ -47,7 +48,7 @@ export const certificateNumberingFields = {
     optional: true,
     usualWithin: 30,
   }),
-  ...signedOriginalFields,
+  ...signedCopyFields,
 }
 
 type CertificateRequest = Input<typeof certificateRequestFields>
@@ -120,11 +121,7 @@ export async function answerCertificateRequest(
   const on = issuedOn ?? tx.today
   if (on > tx.today) throw invalidField('issuedOn', 'register.problem.notYet')
   const {signers} = await loadCertificateSigning(deps, tx.db, row, on)
-  const signer = signers.find((each) => each.id === signerId)
-  if (!signer) {
-    const names = signers.map(({name, lines}) => name ?? lines.at(-1)).join(', ')
-    throw invalidField('signer', 'paperRecord.signer.noAuthority', {names})
-  }
+  const signer = requireSigner(signers, signerId ?? '')
   const {text, indents} = await buildCertificateContent(tx.db, row, request)
   const payload = {text, indents, ...(await buildCertificateHeadAndSignature(tx.db, row, signer, on))}
   const provinceId = await provinceOfUnit(tx.db, row.unitId)

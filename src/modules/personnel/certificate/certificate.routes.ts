@@ -3,14 +3,14 @@ import {forbidden, idPattern, type Message, notFound, orNotFound} from '#lib'
 import {
   buildDraftLinksNotice,
   findLastEditionNumber,
-  pickDocumentSigner,
   showDocument,
   showIssuedDocument,
+  signedDocumentPart,
   signerNote,
 } from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {buildNumberGapWarnings, certificateRegisterCode} from '#services/registers'
-import {fullName} from '#thai'
+import {type Day, fullName} from '#thai'
 import {
   type Ctx,
   correctionReason,
@@ -88,21 +88,12 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     path: `${certificateRoutePattern}/issue`,
     load: (ctx: Ctx) => loadCertificateToIssue(ctx, deps),
     fields: {...certificateAnswerFields, ...certificateNumberingFields},
-    widgets: async ({official}) => ({
-      signer: {
-        options: (await (await loadCertificateSigning(deps, deps.db, official)).listRecentSigners()).map(
-          ({id, lines}) => ({
-            value: id,
-            label: lines.map((line) => line.replace(/\s+/g, ' ')).join(' '),
-          }),
-        ),
-      },
+    part: signedDocumentPart<Awaited<ReturnType<typeof loadCertificateToIssue>>>(deps, certificateTemplate(), {
+      day: (_, {outcome, issuedOn}) => (outcome === 'issue' ? ((issuedOn as Day | null) ?? deps.clock.today()) : null),
+      subjectId: ({row}) => row.id,
+      signing: ({official}) => loadCertificateSigning(deps, deps.db, official),
     }),
-    async values({row, official}) {
-      const signing = await loadCertificateSigning(deps, deps.db, official)
-      const printed = await pickDocumentSigner(deps.db, {kind: 'certificate', subjectId: row.id}, signing, true)
-      return {outcome: 'issue', signer: printed.id}
-    },
+    values: () => ({outcome: 'issue'}),
     version: ({row}) => row.version,
     page: ({row}, t) => ({
       title: t('certificate.issueFor', {name: fullName(row)}),

@@ -1,4 +1,5 @@
 import type {Problem} from '#lib'
+import {signerField} from '#services/signatures'
 import {type Day, daysBetween} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -63,7 +64,7 @@ export const toLeavePayColumns = ({kind, isFullyPaid = null}: LeavePayInput & {k
 
 export const leaveSignatureFields = {
   decidedOn: field.actDay(),
-  decidedByName: field.choiceOrText(200, {help: true}),
+  decidedByName: signerField,
   signedAs: field.select(leaveSignerCapacities, 'leave.signedAs', {help: true, optional: true}),
 }
 

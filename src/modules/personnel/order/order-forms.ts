@@ -1,12 +1,14 @@
 // The loaders, permission checks and breadcrumbs shared by the forms of orders.
-import type {Deps, Translate} from '#core'
+
+import type {Deps, Reader, Translate} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
-import {signerWidget} from '#services/signatures'
+import {listSigners, signerWidget} from '#services/signatures'
+import {type Day, isSameName} from '#thai'
 import {type Ctx, formGroup, idParam, type Routes} from '#web'
 import {canDraftOrders} from './order.actions.ts'
-import {listCorrectableOrders, orders} from './order.store.ts'
+import {listCorrectableOrders, loadOrderApprover, orders} from './order.store.ts'
 import {formatOrderNumber, orderPath, ordersPath} from './order.ts'
-import {buildProvincialOrderSigningPolicy} from './signer.actions.ts'
+import {buildProvincialOrderSigningPolicy, describeOrderToSign} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
 export const orderCrumbs = (t: Translate, order?: OrderTable) => [
@@ -55,6 +57,13 @@ export async function loadOrderSignerWidgets(deps: Deps, unitId: string, {state}
   const typing = {...deps, actor: state.caller.actor}
   const signer = await signerWidget(typing, buildProvincialOrderSigningPolicy(typing, unitId), state.body.orderedOn)
   return {signedByName: {...signer, initial: undefined, help: 'order.signerHelp'}}
+}
+
+/** Lists who can be named as the signer of an approved order: its approver, and then those who may sign it on `day`. */
+export async function listOrderSigners(deps: Deps, db: Reader, order: OrderTable, day: Day) {
+  const {signedByName: name, signedByPost: post} = await loadOrderApprover(db, order.decisionId)
+  const others = await listSigners(deps, db, await describeOrderToSign(db, order), day)
+  return [{name, lines: [`(${name})`, post]}, ...others.filter((each) => !isSameName(each.name, name))]
 }
 
 const maxOrderOptions = 200

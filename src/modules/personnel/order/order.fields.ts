@@ -1,9 +1,10 @@
+import {signerField} from '#services/signatures'
 import {field, type VersionedInput} from '#web'
 import {optionalIdentifierNumber} from '#web/fields'
 
 export const orderSignatureFields = {
   orderedOn: field.actDay({label: 'order.orderedOn'}),
-  signedByName: field.choiceOrText(200, {label: 'order.signedByName'}),
+  signedByName: signerField,
   signedByPost: field.text(200, {label: 'order.signedByPost'}),
 }
 

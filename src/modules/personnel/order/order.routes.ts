@@ -7,13 +7,9 @@ import {
   offerRequestSigners,
   requestDocumentName,
 } from '#services/approvals'
-import {
-  buildDraftLinksNotice,
-  editDocumentWordingPath,
-  showIssuedDocument,
-  signedOriginalFields,
-} from '#services/documents'
+import {buildDraftLinksNotice, editDocumentWordingPath, showIssuedDocument, signedCopyFields} from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
+import {buildSignerWidget, optionalSignerField} from '#services/signatures'
 import {isSameName} from '#thai'
 import {type Ctx, type FormViewContext, field, parseQueryParams, type Routes, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -23,7 +19,7 @@ import {attachOrderScan, canDraftOrders, putRecordedOrderInForce} from './order.
 import {orderIssueFields} from './order.fields.ts'
 import {findRequestApprovalDate, loadOrderApprover, orders} from './order.store.ts'
 import {isDisciplinaryOrderKind, orderApprovalKindName, orderPath} from './order.ts'
-import {orderForms, requireVisibleOrder} from './order-forms.ts'
+import {listOrderSigners, orderForms, requireVisibleOrder} from './order-forms.ts'
 import {buildOrderDifferencesNotice, loadOrderPage} from './page/page.load.ts'
 import {loadOrderPayVisibility, orderDocumentTemplate, revealOrderNationalIds} from './paper/paper.page.ts'
 import {orderApprovalKind} from './paper/paper.proposal.ts'
@@ -39,19 +35,16 @@ import type {OrderTable} from './tables.ts'
 
 const orderRoutePath = orderPath(':id')
 
-/** The choice `signedBy` only reveals the signer's fields, which count whenever they are sent. */
-const ifOtherSigner = {field: 'signedBy', is: ['other']}
+type StatedSigner = Partial<Record<'signedByName' | 'signedByPost' | 'orderedOn', string | null | undefined>>
 
 /** Returns the signer whom the numbering form states. It is the approver unless somebody else is named. */
-async function readStatedSigner(
-  db: Reader,
-  order: OrderTable,
-  input: Record<'signedByName' | 'signedByPost', string | null>,
-) {
+async function readStatedSigner(deps: Deps, db: Reader, order: OrderTable, input: StatedSigner) {
   const approver = await loadOrderApprover(db, order.decisionId)
   const signedByName = input.signedByName ?? approver.signedByName
-  const isOther = !isSameName(signedByName, approver.signedByName)
-  return {approver, isOther, signedByName, signedByPost: input.signedByPost ?? (isOther ? '' : approver.signedByPost)}
+  const signers = await listOrderSigners(deps, db, order, input.orderedOn ?? deps.clock.today())
+  const listed = signers.find(({name}) => isSameName(name, signedByName))
+  const signedByPost = input.signedByPost ?? listed?.lines.slice(1).join(' ') ?? ''
+  return {approver, isOther: !isSameName(signedByName, approver.signedByName), signedByName, signedByPost}
 }
 
 export function orderRoutes(router: Routes, deps: Deps): void {
@@ -106,20 +99,19 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     ...compared,
     fields: {
       ...orderIssueFields,
-      signedBy: field.radios(['approver', 'other'], '', {label: 'order.signedByName', optional: true}),
-      signedByName: field.text(200, {label: 'order.issue.otherName', optional: true, shownIf: ifOtherSigner}),
-      signedByPost: field.text(200, {label: 'order.signedByPost', optional: true, shownIf: ifOtherSigner}),
-      ...signedOriginalFields,
+      signedByName: optionalSignerField,
+      signedByPost: field.text(200, {label: 'order.signedByPost', optional: true}),
+      ...signedCopyFields,
       together: field.checkbox({label: 'order.issue.together', help: 'order.issue.togetherHelp', optional: true}),
       asSigned: field.checkbox({label: 'order.issue.asSigned', help: 'order.issue.asSignedHelp', optional: true}),
     },
     page: async (order, t) => ({callout: await buildSignerChangesPrompt(deps.db, order, t)}),
-    async check({signedByName = null, signedByPost = null}, order) {
-      const stated = await readStatedSigner(deps.db, order, {signedByName, signedByPost})
+    async check(input, order) {
+      const stated = await readStatedSigner(deps, deps.db, order, input)
       return stated.isOther && !stated.signedByPost ? [buildFieldError('signedByPost', 'form.required')] : []
     },
     async questions(order, input) {
-      const {approver, isOther, signedByName: name} = await readStatedSigner(deps.db, order, input)
+      const {approver, isOther, signedByName: name} = await readStatedSigner(deps, deps.db, order, input)
       return [
         ...(await listOrderIssueQuestions(deps, order, input)),
         ...(isOther ? [{key: 'order.issue.otherSigner', values: {name, approver: approver.signedByName}}] : []),
@@ -129,22 +121,16 @@ export function orderRoutes(router: Routes, deps: Deps): void {
       ]
     },
     async widgets(order, t, {state}, {refused, values}) {
-      const {signedByName: name, signedByPost: post} = await loadOrderApprover(deps.db, order.decisionId)
       const scans = await buildApprovalScanNotes(deps, state.caller.ability, order.decisionId, t)
       const day = (await findRequestApprovalDate(deps.db, order.decisionId)) ?? deps.clock.today()
+      const signers = await listOrderSigners(deps, deps.db, order, day)
+      const otherNames = signers.slice(1).map(({name}) => name)
       const otherChanges = {label: 'order.signerChanges.other', help: 'order.signerChanges.otherHelp'}
       return {
         manner: {options: await buildOrderNumberingOptions(deps.db, order.unitId, day, t)},
-        signedBy: {
-          options: [
-            {value: 'approver', label: name, help: post},
-            {value: 'other', label: t('order.issue.other')},
-          ],
-          optional: false,
-        },
-        signedByName: {optional: false},
-        signedByPost: {optional: false},
-        scan: scans.length > 0 ? {shownIf: ifOtherSigner} : {},
+        signedByName: {...buildSignerWidget(signers, true), optional: false},
+        signedByPost: {optional: false, shownIf: {field: 'signedByName', is: ['']}},
+        scan: scans.length > 0 ? {shownIf: {field: 'signedByName', is: ['', ...otherNames]}} : {},
         together: await together(order),
         signerChanges: (await findRequestBeforeSignerChanges(deps.db, order)) ? otherChanges : {},
         asSigned: refused?.key === 'decision.problem.outdated' || values?.asSigned ? {} : null,
@@ -153,13 +139,12 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     // usually the order is signed by whoever approved it, on that day
     values: async ({decisionId}) => ({
       manner: 'next',
-      signedBy: 'approver',
       orderedOn: (await findRequestApprovalDate(deps.db, decisionId)) ?? deps.clock.today(),
-      ...(await loadOrderApprover(deps.db, decisionId)),
+      signedByName: (await loadOrderApprover(deps.db, decisionId)).signedByName,
     }),
     version: ({version}) => version,
     async run(tx, order, input, {version}) {
-      const {signedByName, signedByPost} = await readStatedSigner(tx.db, order, input)
+      const {signedByName, signedByPost} = await readStatedSigner(deps, tx.db, order, input)
       await issueOrder(tx, deps, order.id, {...input, signedByName, signedByPost, version})
     },
     flash: 'order.said.issued',

@@ -161,16 +161,25 @@ export async function findExpectedOrderSigner(deps: Deps, db: Reader, order: Ord
   return toOrderSignerColumns(await findExpectedSigner(deps, db, await describeOrderToSign(db, order)))
 }
 
+/** Whether an order, or another in its folder, delegates the governor's power. A delegate cannot delegate further. */
+export async function delegatesGovernorsPower(db: Reader, id: string): Promise<boolean> {
+  const order = await orderById(db, id)
+  return order !== undefined && (await listOrdersSharingApproval(db, order)).some(({kind}) => kind === 'delegate')
+}
+
 /** Describes an order for the lookup of its signers. An order in a folder is signed through the folder's request. */
 export async function describeOrderToSign(db: Reader, order: OrderTable): Promise<RequestDocument> {
   const {acting, changed} = await peopleIn(db, order)
+  const barsDelegates = await delegatesGovernorsPower(db, order.id)
   return {
     matter: orderApprovalKindName,
     subjectId: order.folderId ?? order.id,
     unitId: order.unitId,
     day: order.orderedOn,
     concernedUnits: await listOrderUnitIds(db, order),
-    isBarred: (signer) => hasInterestInDocument(signer, {listed: [...changed, ...(signer.mandate ? acting : [])]}),
+    isBarred: (signer) =>
+      (barsDelegates && signer.capacity === 'delegated') ||
+      hasInterestInDocument(signer, {listed: [...changed, ...(signer.mandate ? acting : [])]}),
   }
 }
 

@@ -2,6 +2,7 @@
 
 import type {Deps} from '#core'
 import {conflict} from '#lib'
+import {buildSignerWidget, signerField} from '#services/signatures'
 import {type Ctx, correctionForm, field, type Routes} from '#web'
 import {
   omitPaperFieldsIfDraftedInMukda,
@@ -17,7 +18,7 @@ import {
   requireOrderWithLine,
 } from '../line/line.routes.ts'
 import {orderCorrectionReason} from '../order.fields.ts'
-import {loadOrderSignerWidgets, orderForms} from '../order-forms.ts'
+import {listOrderSigners, loadOrderSignerWidgets, orderForms} from '../order-forms.ts'
 import {listChangedDateQuestions} from '../retirement-date.ts'
 import {orderSignerCorrection} from '../signer-correction.actions.ts'
 import type {OrderTable} from '../tables.ts'
@@ -51,10 +52,16 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
     path: orderSignerCorrectionPath(':id'),
     ...correctionForm(deps, orderSignerCorrection),
     fields: {
-      signedByName: field.choiceOrText(200, {label: 'order.signedByName'}),
+      signedByName: signerField,
       signedByPost: field.text(200, {label: 'order.signedByPost'}),
       reason: orderCorrectionReason,
     },
+    widgets: async (order) => ({
+      signedByName: buildSignerWidget(
+        await listOrderSigners(deps, deps.db, order, order.orderedOn ?? deps.clock.today()),
+        true,
+      ),
+    }),
     flash: 'order.said.headingChanged',
   })
   registerOrderLineForms(router, deps, {

@@ -76,6 +76,7 @@ export const orderApprovalKind: ApprovalKind = {
   proposeAnew: resubmitOrder,
   stake: loadOrderInterestedParties,
   concernedUnits: listOrderRequestUnitIds,
+  barsDelegates: delegatesGovernorsPower,
   async parents(db, id) {
     const roundId = (await orderById(db, id))?.salaryRoundId
     return roundId ? [{subject: 'SalaryRound', id: roundId}] : []

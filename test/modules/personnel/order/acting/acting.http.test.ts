@@ -6,12 +6,14 @@ import type {JobRun} from '#services/jobs'
 import {addDays, bangkokDay} from '#thai'
 import {consoleCaller} from '../../../../support/console.ts'
 import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {deputyName, insertDeputyWithMandates} from '../../../../support/services/deputy.ts'
 import {
   loadLastSignatureLines,
   postPaperSignature,
   setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../../../support/services/paper-office.ts'
+import {readSignerOptions} from '../../../../support/services/signer-field.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
@@ -144,6 +146,22 @@ test('a delegation order can be approved by the post holder but not by a delegat
   t.is((await signRequestOnScreen(office, office.governor, paper ?? '', {outcome: 'approve'})).status, 303)
   t.is((await hr.client.getJson(location ?? '')).json().badge.label, 'อนุมัติแล้ว รอออกเลข')
 })
+
+for (const kind of ['delegated', 'acting-for'] as const)
+  test(`a deputy (${kind}) is proposed as the signer of a delegation order only while acting`, async (t) => {
+    const {deps, hr, line} = await house(t)
+    const deputyId = (await insertDeputyWithMandates(deps, {kind})).replace('governor.', '')
+    const head = {kind: 'delegate', subject: 'มอบอำนาจ', effectiveOn: '20/1/2570'}
+    const order = (await hr.client.post('/personnel/orders', head)).location ?? ''
+    await hr.client.post(`${order}/lines`, line() as never)
+    const namesDeputy = async (path: string) => (await hr.client.get(`${path}/print`)).text.includes(`(${deputyName})`)
+    const isActing = kind === 'acting-for'
+    t.is(await namesDeputy(order), isActing)
+    const request = (await hr.client.post(`${order}/proposal`, {route: 'governor', note: ''})).location ?? ''
+    t.deepEqual([await namesDeputy(request), await namesDeputy(order)], [isActing, isActing])
+    const options = await readSignerOptions(t, hr.client, `${request}/paper`)
+    t.is(options.find(({selected}) => selected)?.value === deputyId, isActing)
+  })
 
 test('a unit’s page lists its current and former acting heads, and the acting official’s file shows the assignment', async (t) => {
   const here = await house(t)

@@ -120,14 +120,15 @@ test('the numbering form shows the recorded signer, hides the second scan, and a
   const {order, record} = await propose()
   await record(governor.accountId)
   const {fields} = (await page(`${order}/issue`)).form
-  t.like(fields.signedBy.options[0], {label: governorName, selected: true})
-  for (const name of ['signedByName', 'signedByPost', 'scan']) t.truthy(fields[name].shownIf, name)
-  const other = {signedBy: 'other', signedByName: deputyName, confirmed: 'none'}
+  t.like(fields.signedByName.options[0], {label: governorName, selected: true})
+  for (const name of ['signedByPost', 'scan']) t.truthy(fields[name].shownIf, name)
+  const other = {signedByName: deputyName, confirmed: 'none'}
   const {text} = await send(`${order}/issue`, other)
   t.regex(text, /แต่คำสั่งจะระบุว่า นายวีระ รับมอบ/)
   const confirmed = /name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? ''
   t.is((await send(`${order}/issue`, {...other, confirmed})).status, 303)
-  t.is((await page(`${order}/print`)).signer, deputyName)
+  t.like(await page(`${order}/print`), {signer: deputyName, postLines: {length: 2}})
+  t.false('signer' in fields)
 
   const next = await propose('1/3/2570')
   await next.record(governor.accountId)
@@ -165,7 +166,7 @@ test('an order that was numbered with a third person as signer is corrected on i
   const {hr, governor, page, send, propose} = await setUp(t)
   const {order, record} = await propose()
   await record(governor.accountId)
-  t.is((await send(`${order}/issue`, {signedBy: 'other', signedByName: deputyName})).status, 303)
+  t.is((await send(`${order}/issue`, {signedByName: deputyName})).status, 303)
   const form = `${order}/signer/correction`
   t.true((await hr.get(order)).text.includes(form))
   const own = {signedByName: 'หัวหน้ากลุ่มงานบุคคล', signedByPost: 'ปลัดจังหวัด', reason}
