@@ -7,6 +7,8 @@ import {
 } from '../../support/modules/performance/agreements.ts'
 import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {createPaperSignatureActions} from '../../support/services/pen.ts'
+import {readSignerOptions} from '../../support/services/signer-field.ts'
 
 const whole = {...agreementIndicatorInputs[0], weight: '100'}
 
@@ -46,6 +48,10 @@ test('a personal agreement signed on paper keeps its date of signature, and a un
   const path = await postExpectingRedirect(t, hr.client, '/agreements', fields)
   await postExpectingRedirect(t, hr.client, `${path}/indicators`, whole)
   const version = String((await office.pageVersion(path)).version)
+  t.truthy(
+    (await hr.client.getJson(`${path}/proposal`)).json().form.fields.scan.shownIf,
+    'the scan comes with the last signature',
+  )
   t.regex((await hr.client.post(`${path}/proposal`, {signedOn: '1/2/2570', version})).text, /วันที่ต้องไม่เกินวันนี้/)
   const paper = await postExpectingRedirect(t, hr.client, `${path}/proposal`, {signedOn: '5/1/2570', version})
   t.is((await signRequestOnScreen(office, head, paper, {outcome: 'sign'})).status, 403)
@@ -75,3 +81,20 @@ test('the province’s agreement is signed by the governor, and HR records the s
   t.is((await readAgreementPage(governor, path)).badge.label, 'ลงนามครบแล้ว')
   t.is((await hr.client.post(`${path}/signature`, receiver)).status, 409)
 })
+
+for (const hasScan of [false, true])
+  test(`the external party’s signature asks for ${hasScan ? 'no second' : 'the first'} scan of an agreement`, async (t) => {
+    const office = await setUpAgreementOffice(t)
+    const {hr, governor, id} = office
+    const fields = {kind: 'public-sector-development.province', fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')}
+    const path = await postExpectingRedirect(t, hr.client, '/agreements', fields)
+    const {target4: _, target5: __, ...three} = whole as Record<string, string>
+    await postExpectingRedirect(t, hr.client, `${path}/indicators`, three)
+    await readSignerOptions(t, hr.client, `${path}/from-paper`, 'makerName')
+    const version = String((await office.pageVersion(path)).version)
+    const paper = await postExpectingRedirect(t, hr.client, `${path}/proposal`, {version})
+    if (hasScan) await createPaperSignatureActions(t, hr.client, paper, governor.accountId).record('sign', '15/1/2570')
+    else await signRequestOnScreen(office, governor, paper, {outcome: 'sign'})
+    const shown = (await hr.client.getJson(`${path}/signature`)).json().form.fields
+    t.deepEqual([Boolean(shown.scan.shownIf), 'withScan' in shown], [hasScan, hasScan])
+  })

@@ -4,6 +4,7 @@ import type {Deps, Translate, Tx} from '#core'
 import {conflict} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {
+  buildApprovalScanNotes,
   decisionPath,
   findPrintedOrExpectedSigner,
   paperApprovalFields,
@@ -13,7 +14,7 @@ import {
 } from '#services/approvals'
 import {buildDraftLinksNotice} from '#services/documents'
 import {storeFile} from '#services/files'
-import {createSignerWidgets} from '#services/signatures'
+import {createSignerWidgets, optionalSignerField, signerField, signerWidget} from '#services/signatures'
 import type {Day} from '#thai'
 import {type Ctx, correctionForm, correctionReason, createChildEntryLoader, field, formGroup, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -44,12 +45,16 @@ import {loadAgreementForAction, loadAgreementWithDraft} from './load-agreement.r
 import {
   agreementChangeSignatureCorrection,
   agreementSignatureCorrection,
+  loadResponsiblePartySigningPolicy,
   requireCorrectableExternalSignature,
 } from './signer.actions.ts'
 import {proposeAgreement, recordExternalPartyPaperSignature} from './signing.actions.ts'
 
 const agreementRoutePattern = agreementPath(':id')
 const scan = field.file({optional: true, accept: buildAcceptAttribute()})
+
+/** Both parties sign one paper, which is scanned once. The checkbox `withScan` reveals the field for the exception. */
+const exceptionalScan = {shownIf: {field: 'withScan', is: ['yes']}}
 const reason = field.textarea(2000)
 const makerSignedOn = field.actDay({
   label: 'agreement.fromPaper.makerSignedOn',
@@ -61,6 +66,19 @@ const validateSigningOrder = (days: {doneOn?: Day | undefined; makerSignedOn?: D
   days.doneOn && days.makerSignedOn && days.makerSignedOn > days.doneOn
     ? [buildFieldError('makerSignedOn', 'agreement.fromPaper.makerLater')]
     : []
+
+/** Creates the widgets of a form that states who signed for each party. */
+const createPartySignerWidgets =
+  (deps: Deps, act: string) => async (row: AgreementWithUnitName, t: Translate, ctx: Ctx) => {
+    const {signer} = await createSignerWidgets(deps, act)(row, t, ctx)
+    const context = {...deps, actor: ctx.state.caller.actor}
+    const power = await loadResponsiblePartySigningPolicy(context, {subjectId: row.id, unitId: row.unitId})
+    const maker = await signerWidget(context, power, ctx.state.body.makerSignedOn || ctx.state.body.doneOn)
+    return {
+      signer: {...signer, label: 'agreement.fromPaper.signer'},
+      makerName: {...maker, label: 'agreement.changeFromPaper.makerName'},
+    }
+  }
 
 export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
@@ -100,11 +118,17 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     load: proposable,
     fields: {
       signedOn: field.asRemovableField(field.actDay({help: 'agreement.field.signedOnHelp'})),
+      withScan: field.checkbox({
+        label: 'agreement.penned.withScan',
+        help: 'agreement.penned.withScanHelp',
+        optional: true,
+      }),
       scan,
       proposedOn: submissionDateField,
       note: field.textarea(2000, {optional: true, help: 'agreement.field.noteHelp'}),
     },
     adapt: (row, ctx) => (isSubmittedForAnother(row, ctx) ? {} : {signedOn: null, scan: null}),
+    widgets: (row, _, ctx) => (isSubmittedForAnother(row, ctx) ? {scan: exceptionalScan} : {withScan: null}),
     version: (row) => row.version,
     page: async (row, t, ctx) => ({
       ...(row.officialId !== null &&
@@ -131,16 +155,11 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     },
     fields: {
       ...paperApprovalFields,
-      makerName: field.asRemovableField(
-        field.text(255, {label: 'agreement.changeFromPaper.makerName', optional: true}),
-      ),
+      makerName: field.asRemovableField(optionalSignerField),
       makerSignedOn,
     },
     adapt: (row) => (hasExternalReceivingParty(row) ? {} : {makerName: null}),
-    async widgets(row, t, ctx) {
-      const {signer} = await createSignerWidgets(deps, 'agreement-signed')(row, t, ctx)
-      return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
-    },
+    widgets: createPartySignerWidgets(deps, 'agreement-signed'),
     async values(row) {
       const {makerName, receiverName} = await withExpectedStandIn(deps, deps.db, row, findPrintedOrExpectedSigner)
       return {makerName, ...(receiverName && {signer: receiverName})}
@@ -159,19 +178,11 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     },
     fields: {
       ...paperApprovalFields,
-      makerName: field.asRemovableField(
-        field.text(255, {
-          label: 'agreement.changeFromPaper.makerName',
-          help: 'agreement.changeFromPaper.makerNameHelp',
-        }),
-      ),
+      makerName: field.asRemovableField(signerField),
       makerSignedOn,
     },
     adapt: ({officialId}) => (officialId === null ? {} : {makerName: null}),
-    async widgets(row, t, ctx) {
-      const {signer} = await createSignerWidgets(deps, agreementChangeOnPaperKey)(row, t, ctx)
-      return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
-    },
+    widgets: createPartySignerWidgets(deps, agreementChangeOnPaperKey),
     values: ({makerName}) => ({makerName}),
     version: (row) => row.version,
     page: async (row, t) => ({callout: await withDeviations(deps, row, t, null)}),
@@ -182,7 +193,21 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
   form('outside', {
     path: `${agreementRoutePattern}/signature`,
     load: proposable,
-    fields: {receiverName: field.text(255), signedOn: field.actDay(), scan},
+    fields: {
+      receiverName: signerField,
+      signedOn: field.actDay(),
+      withScan: field.checkbox({
+        label: 'agreement.outside.withScan',
+        help: 'agreement.outside.withScanHelp',
+        optional: true,
+      }),
+      scan,
+    },
+    async widgets(row, t, {state}) {
+      const {decisionId} = (await findOpenAgreementChange(deps.db, row.id)) ?? row
+      const scans = await buildApprovalScanNotes(deps, state.caller.ability, decisionId, t)
+      return scans.length > 0 ? {scan: exceptionalScan} : {withScan: null}
+    },
     values: ({receiverName}) => ({receiverName}),
     version: (row) => row.version,
     async run(tx, row, input, {version, ctx}) {
@@ -195,7 +220,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     path: `${agreementRoutePattern}/signature/correction`,
     load: proposable,
     ...correctionForm(deps, agreementSignatureCorrection),
-    fields: {receiverName: field.text(255), signedOn: field.actDay(), reason: correctionReason},
+    fields: {receiverName: signerField, signedOn: field.actDay(), reason: correctionReason},
     values: ({receiverName, receiverSignedOn}) => ({receiverName, signedOn: receiverSignedOn}),
   })
   const loadChange = createChildEntryLoader(deps, proposable, listAgreementChanges, 'change')
@@ -204,7 +229,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     load: loadChange,
     ...correctionForm(deps, agreementChangeSignatureCorrection),
     requireOpen: (row) => requireCorrectableExternalSignature(deps.db, row, row.entry),
-    fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: correctionReason},
+    fields: {receiverName: optionalSignerField, signedOn: field.actDay(), reason: correctionReason},
     values: async ({id, entry}) => ({
       receiverName: await findAgreementPaperSigner(deps.db, id, entry.id),
       signedOn: entry.signedOn,

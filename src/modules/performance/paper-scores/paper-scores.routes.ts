@@ -14,7 +14,7 @@ import {
   sendExampleWorkbook,
   tableUploadField,
 } from '#services/imports'
-import {commonPaperRecordFields, createSignerWidgets} from '#services/signatures'
+import {commonPaperRecordFields, createSignerWidgets, optionalSignerField} from '#services/signatures'
 import {fullName} from '#thai'
 import {type Ctx, createRecordByIdLoader, field, formGroup, idParam, type Routes, translatorFor} from '#web'
 import {buildAppraisalCrumbs} from '../appraisal/appraisal.page.ts'
@@ -98,7 +98,7 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
         optional: true,
         usualWithin: 330,
       }),
-      signer: field.choiceOrText(200, {label: 'paperRecord.field.signer', optional: true}),
+      signer: optionalSignerField,
     },
     async widgets(row, t, ctx) {
       const {signer} = await createSignerWidgets(deps, 'appraisal-scores')(row, t, ctx)

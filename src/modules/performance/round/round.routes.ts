@@ -9,7 +9,7 @@ import {
   paperApprovalFields,
 } from '#services/approvals'
 import {showDestroyedRecord} from '#services/disposal'
-import {buildDraftLinksNotice, showIssuedDocument, signedOriginalFields, signerNote} from '#services/documents'
+import {buildDraftLinksNotice, showIssuedDocument, signedCopyFields, signerNote} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {isBuiltInTextVerified} from '#services/settings'
@@ -166,7 +166,8 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   form('publish', {
     path: `${roundRoutePattern}/announcement`,
     requireOpen: requireState('approved'),
-    fields: {...roundPublicationFields, ...signedOriginalFields},
+    fields: {...roundPublicationFields, ...signedCopyFields},
+    lead: async ({id}) => ({signer: await findRoundAnnouncementSigner(deps, id)}),
     values: () => ({announcedOn: deps.clock.today()}),
     version: (round) => round.version,
     questions: (round, input) =>
@@ -304,4 +305,10 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const toSign = {offices, matter: roundAnnouncementTemplate.name, subjectId: round.id, unitId: round.unitId}
   if (drafting) since.push(...(await offerRequestSigners(ctx, deps, toSign)))
   await showIssuedDocument(ctx, deps, roundAnnouncementTemplate, round.id, {drafting, since: [...since, ...scans]})
+}
+
+/** Returns the name and position of whoever approved an announcement, and so signs it. */
+async function findRoundAnnouncementSigner(deps: Deps, id: string): Promise<string> {
+  const {model} = (await roundAnnouncementTemplate.draw(deps, deps.db, id)) ?? {}
+  return (model as {signature?: string[]} | undefined)?.signature?.join(' ') ?? ''
 }
