@@ -109,7 +109,11 @@ export const createComplaintCaseFormStep =
       const present = listInquiryMembers(at, tx.today).map(({key}) => key)
       const nextNumber = () => (kind.isOrder ? scene.orderNumber(tx.today) : scene.letter())
       const letter = first.letter || (kind.letter && name !== 'charged' ? nextNumber() : '')
-      await recordOrSubmitDocketStep(tx, deps, {docketId, kind: name, body: {...first, letter, present, ...typed}})
+      await recordOrSubmitDocketStep(tx, deps, {
+        docketId,
+        kind: name,
+        body: {...first, signer: '', letter, present, ...typed},
+      })
     })
 
 /**

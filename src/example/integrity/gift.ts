@@ -75,7 +75,6 @@ export async function seedGiftDeclarations(deps: Deps, provinceId: string): Prom
   await as('hr-officer', ago(8), (tx, then) =>
     sendGiftReportToMinistry(tx, then, clock, {
       ...letter,
-      signer: null,
       scan: null,
       signerChanges: null,
       files: [],

@@ -52,6 +52,9 @@ type Letter = Omit<Sheet, 'blocks'> & {
   refers?: string | null
 }
 
+export const loadPrivacyLetterSigning = (deps: Deps, db: Reader, unitId: string, day?: Letter['on']) =>
+  loadDocumentSigning(deps, db, {unitId, matter: privacyDelegableDocuments.matter, day})
+
 /** Builds the view model of a letter from the province, using the office's own wording. */
 export async function buildPrivacyLetter(
   deps: Deps,
@@ -60,8 +63,7 @@ export async function buildPrivacyLetter(
   wording: Wording,
 ) {
   const {model: frame} = await buildPrivacyDocument(deps, db, wording.unitId, {...sheet, blocks: []})
-  const {matter} = privacyDelegableDocuments
-  const signing = await loadDocumentSigning(deps, db, {unitId: wording.unitId, matter, day: sheet.on})
+  const signing = await loadPrivacyLetterSigning(deps, db, wording.unitId, sheet.on)
   const shipped = {
     ...frame,
     ...signing.model,

@@ -80,7 +80,7 @@ export {
 export {type SignedOriginalScanInput, signedCopyFields, signedOriginalFields} from './original/original.fields.ts'
 export {findSignedOriginal, listSignedCopies, unarchivedDocumentType} from './original/original.store.ts'
 export {listDuplicateRegistryNumberQuestions} from './original/original.ts'
-export {proposeDocumentSigner, signedDocumentPart} from './original/signed-document-part.ts'
+export {buildDocumentSignerWidget, proposeDocumentSigner, signedDocumentPart} from './original/signed-document-part.ts'
 export {approvedEditionPath, editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 export {parseDocumentHtml, serialiseDocumentHtml} from './sheet-html.ts'
 export {

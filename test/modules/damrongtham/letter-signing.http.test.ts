@@ -379,3 +379,36 @@ test('the date of a recorded reminder can be corrected alone, and its number sta
   t.deepEqual(await readEntry(), {letter: before?.letter, onDay: '2027-02-27'})
   t.regex(await print(reminder), /27 กุมภาพันธ์ 2570/)
 })
+
+test('every form that issues a letter of the centre preselects its signer, and archives another who is chosen', async (t) => {
+  const {deps, officer, sorted, take, print, send, openDispute} = await centre(t)
+  const deputyId = await insertDeputyWithMandates(deps, {kind: 'delegated'})
+  async function issue(record: string, step: string, fields: object, paper = step) {
+    const signer = await chooseOtherSigner(t, officer, `${record}/${step}`)
+    t.not(signer, deputyId)
+    await send(`${record}/${step}`, {...fields, signer})
+    t.regex(await print(`${record}/papers/${paper}`), /ขอแสดงความนับถือ \(ผู้ทดสอบ \w+\) ผู้ว่าราชการจังหวัด/, step)
+  }
+  const dispute = await openDispute()
+  await issue(dispute, 'evidence', {evidenceWanted: 'สัญญาเช่า', evidenceAskedOn: day})
+  await issue(dispute, 'invitation', {plannedOn: day, beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'}, 'invitation?round=1')
+  await send(`${dispute}/record`, {heldOn: day, result: 'failed', present: 'สองฝ่าย'})
+  await issue(dispute, 'referral', {opinion: 'ควรคืนเงิน', referredOn: day})
+
+  const manual = {title: 'ค้าของเก่า', agency: 'ปกครองจังหวัด', steps: 'ยื่น', papers: 'คำขอ', days: '5', fee: '0'}
+  const applicant = {applicant: 'นายคำพอง ใจตรง', contact: '089-000-0077', papers: ['คำขอ'], receivedOn: '4/1/2570'}
+  const request = await send(`${await send(`${manualsPath}/new`, manual)}/request`, applicant)
+  await issue(request, 'delay', {why: 'รอตรวจสถานที่', explainedOn: day}, 'delay?round=1')
+  await send(`${request}/decision`, {decision: 'granted', decidedOn: day})
+  await issue(request, 'telling', {toldOn: day}, 'result')
+
+  const matter = await sorted()
+  const signer = await chooseOtherSigner(t, officer, `${matter.address}/telling`)
+  await take(matter, 'telling', {what: 'progress', way: 'letter', words: 'ส่งช่างไปแล้ว', signer})
+  const {id} = await deps.db
+    .selectFrom('telling')
+    .select('id')
+    .where('matterId', '=', matter.id)
+    .executeTakeFirstOrThrow()
+  t.regex(await print(`${matter.address}/telling/${id}/print`), /ขอแสดงความนับถือ \(ผู้ทดสอบ \w+\) ผู้ว่าราชการจังหวัด/)
+})

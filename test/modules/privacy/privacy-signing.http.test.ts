@@ -8,6 +8,7 @@ import {
   setUpDataProtectionOffice,
 } from '../../support/modules/privacy/privacy.ts'
 import {deputyName, deputySignature, insertDeputyWithMandates} from '../../support/services/deputy.ts'
+import {chooseOtherSigner} from '../../support/services/signer-field.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 
 const notice = {notifiedOn: '14/1/2570', notifiedTime: '9.00'}
@@ -72,4 +73,14 @@ test('a breach notice and its supplement each keep their own head and signer', a
   const second = await print(`${breach}/papers/notice`)
   t.regex(second, new RegExp(`\\(เพิ่มเติม\\) .*สิ่งที่ส่งมาด้วย รายงานการตรวจสอบ .*${deputyName}`))
   t.notRegex(second, /สำเนาส่ง/)
+})
+
+test('the letter to the data subjects is archived with the signer who is chosen on its form', async (t) => {
+  const {deps, guardian, breach, print, send} = await recordBreach(t)
+  await insertDeputyWithMandates(deps, {kind: 'delegated'})
+  const signer = await chooseOtherSigner(t, guardian, `${breach}/telling`)
+  await send('telling', {toldOn: '15/1/2570', toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี', signer})
+  const text = await print(`${breach}/papers/telling`)
+  t.true(text.includes(') ผู้ว่าราชการจังหวัด'))
+  t.false(text.includes(deputyName))
 })

@@ -135,7 +135,10 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
         it: await loadDisputeCase(deps, deps.db, matter),
       }
     },
-    ...buildCaseStepFormOptions<DisputeCase>(deps, 'consumer', executeDisputeStep),
+    ...buildCaseStepFormOptions<DisputeCase>(deps, 'consumer', executeDisputeStep, ({matter}) => ({
+      unitId: matter.unitId,
+      matterId: matter.id,
+    })),
     version: ({it}) => it.dispute?.version ?? 0,
   })
 }

@@ -2,6 +2,7 @@
 
 import type {Deps, Tx} from '#core'
 import {archiveIssuedDocument} from '#services/documents'
+import {optionalSignerField} from '#services/signatures'
 import type {Day} from '#thai'
 import {field} from '#web'
 import {
@@ -98,17 +99,22 @@ export const subcommitteeReferralStep = defineDisputeStep({
     referredOn: boundedActionDateField(dispute?.unsettledKnownOn ?? null, today),
     letter: counterLetterNumberField,
     secondLetter: secondLetterNumberField,
+    signer: optionalSignerField,
   }),
+  letter: {template: disputeTemplates.referral.name, day: 'referredOn'},
   values: ({dispute, today}) => ({
     opinion: dispute?.opinion,
     referredOn: dispute?.referredOn ?? today,
     letter: dispute?.letter,
     secondLetter: dispute?.secondLetter,
   }),
-  async take(tx, deps, it, input) {
+  async take(tx, deps, it, {signer, ...input}) {
     const dispute = requireDispute(it)
     await disputes.change(tx, dispute, input, 'referred')
-    await archiveIssuedDocument(tx, deps, disputeTemplates.referral, dispute.id, {on: input.referredOn})
+    await archiveIssuedDocument(tx, deps, disputeTemplates.referral, dispute.id, {
+      on: input.referredOn,
+      signerId: signer,
+    })
   },
 })
 

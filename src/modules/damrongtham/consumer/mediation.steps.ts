@@ -2,6 +2,7 @@
 
 import {orNotFound} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
+import {optionalSignerField} from '#services/signatures'
 import {readClockTime} from '#thai'
 import {field} from '#web'
 import {buildFieldError, requiredText} from '#web/fields'
@@ -53,7 +54,9 @@ export const mediationInvitationStep = defineDisputeStep({
     letter: counterLetterNumberField,
     secondLetter: secondLetterNumberField,
     invitedOn: optionalBoundedActionDateField(earliestNextStepDate(it), it.today),
+    signer: optionalSignerField,
   }),
+  letter: {template: disputeTemplates.invitation.name, day: 'invitedOn'},
   values(it) {
     const {beginsAt, venue} = it.meetings.at(-1) ?? {}
     const {plannedOn, letter, secondLetter} = findPlannedMeeting(it) ?? {}
@@ -63,7 +66,7 @@ export const mediationInvitationStep = defineDisputeStep({
     invitedOn && plannedOn && invitedOn > plannedOn
       ? [buildFieldError('invitedOn', 'counter.notAfter', {day: plannedOn})]
       : [],
-  async take(tx, deps, it, input) {
+  async take(tx, deps, it, {signer, ...input}) {
     const dispute = requireDispute(it)
     const round = meetingsHeld(it).length + 1
     const existing = await findMediationByRound(tx.db, dispute.id, round)
@@ -72,7 +75,7 @@ export const mediationInvitationStep = defineDisputeStep({
     const row = {...input, invitedOn, disputeId: dispute.id, round, withdrawnOn: null}
     const id = await mediations.put(tx, existing, row, 'invited', {unitId: dispute.unitId})
     await disputes.update(tx, dispute, {})
-    await archiveIssuedDocument(tx, deps, disputeTemplates.invitation, id, {on: invitedOn})
+    await archiveIssuedDocument(tx, deps, disputeTemplates.invitation, id, {on: invitedOn, signerId: signer})
   },
 })
 

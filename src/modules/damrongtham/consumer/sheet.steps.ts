@@ -4,6 +4,7 @@
 import type {Deps} from '#core'
 import {notFound, readJson} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
+import {optionalSignerField} from '#services/signatures'
 import {arabicDigits, isNationalId} from '#thai'
 import {field} from '#web'
 import {checkboxFlag, optionalText} from '#web/fields'
@@ -122,16 +123,21 @@ export const evidenceRequestStep = defineDisputeStep({
     evidenceWanted: longTextField({help: true}),
     evidenceAskedOn: boundedActionDateField(matter.receivedOn, today),
     letter: counterLetterNumberField,
+    signer: optionalSignerField,
   }),
+  letter: {template: disputeTemplates.evidence.name, day: 'evidenceAskedOn'},
   values: ({dispute, today}) => ({evidenceWanted: dispute?.evidenceWanted, evidenceAskedOn: today}),
-  async take(tx, deps, it, {letter, ...input}) {
+  async take(tx, deps, it, {letter, signer, ...input}) {
     await disputes.change(
       tx,
       requireDispute(it),
       {...input, evidenceLetter: letter, evidenceComplete: 0},
       'evidence-asked',
     )
-    await archiveIssuedDocument(tx, deps, disputeTemplates.evidence, it.matter.id, {on: input.evidenceAskedOn})
+    await archiveIssuedDocument(tx, deps, disputeTemplates.evidence, it.matter.id, {
+      on: input.evidenceAskedOn,
+      signerId: signer,
+    })
   },
 })
 

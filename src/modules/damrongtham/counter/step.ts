@@ -1,9 +1,10 @@
 // The step mechanism of consumer disputes and permit applications. A step is one form: when it is available, its
 // fields, and its action.
+
 import {z} from 'zod'
 import type {Deps, Translate, Tx} from '#core'
 import {conflict, notFound, type Problem} from '#lib'
-import {listDuplicateRegistryNumberQuestions} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, signedDocumentPart} from '#services/documents'
 import type {Day} from '#thai'
 import {
   type Ctx,
@@ -17,6 +18,7 @@ import {
   type RequestState,
 } from '#web'
 import {buildFieldError, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
+import {loadCentreLetterSigning} from '../letters/signing.ts'
 import {buildDatePreviewRow} from '../matter/consequences.ts'
 import type {PendingActionWithDueDate} from './law.ts'
 
@@ -30,6 +32,8 @@ type Step<Case, F extends Fields = Fields> = {
    * entered late. A past date prefilled by `values` is not logged in that way.
    */
   suggest?(it: Case, ctx: Ctx): object
+  /** The letter that the step issues: the name of its template, and the name of the field for its date. */
+  letter?: {template: string; day: string}
   /** Validates rules that involve several fields. */
   check?(input: Partial<Input<F>>, it: Case, deps: Deps): Problem[] | Promise<Problem[]>
   take(tx: Tx, deps: Deps, it: Case, input: Input<F>): Promise<void>
@@ -98,11 +102,24 @@ type Take = (tx: Tx, deps: Deps, id: string, name: string, body: RequestState['b
 const withoutValidation = (fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).map(([name, each]) => [name, field.withSchema(each, z.unknown())]))
 
-/** Builds the form options for the step that the URL names. Its messages are under `<keyPrefix>.step.<name>`. */
-export function buildCaseStepFormOptions<Case>(deps: Deps, keyPrefix: string, take: Take) {
+/**
+ * Builds the form options for the step that the URL names. Its messages are under `<keyPrefix>.step.<name>`.
+ * @param letterOf returns the unit that writes a case's letters, and the matter that they are about
+ */
+export function buildCaseStepFormOptions<Case>(
+  deps: Deps,
+  keyPrefix: string,
+  take: Take,
+  letterOf: (it: Case) => {unitId: string; matterId?: string},
+) {
   const fields: Fields = {}
   return {
     fields,
+    part: signedDocumentPart<Loaded<Case>>(deps, ({step}) => step.letter?.template ?? '', {
+      day: ({step, it}, input) => (step.letter && step.offered(it) ? (input[step.letter.day] as Day | null) : null),
+      signing: async ({step, it}) =>
+        step.letter && loadCentreLetterSigning(deps, deps.db, {...letterOf(it), day: deps.clock.today()}),
+    }),
     requireOpen: ({step, it}: Loaded<Case>) => requireOffered(step, it),
     // If this workflow step is not currently available, skip field validation. The user is then told that the step is
     // unavailable, instead of seeing field errors.

@@ -35,6 +35,8 @@ export type MatterClosureDetails = {
   words: string | null
   elsewhere: string | null
   closedOn?: Day | null
+  /** Who signs the letter, if the petitioner is notified by letter. */
+  signer?: string | null | undefined
 }
 
 const needsNoText = (outcome: MatterOutcome, hasResult: boolean) =>
@@ -101,7 +103,7 @@ export async function closeLockedMatter(
   channel: PetitionerChannel | null,
   more: {reason?: string} = {},
 ) {
-  const {outcome, elsewhere} = ending
+  const {outcome, elsewhere, signer} = ending
   const closedOn = ending.closedOn ?? tx.today
   const text = [ending.words, elsewhere && `${translateToThai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
   const redacted = await redactOtherPetitioners(tx, deps, matter, text)
@@ -121,7 +123,13 @@ export async function closeLockedMatter(
   // A notification on the public page cannot be backdated, because it appears only once it is entered.
   const toldOn = channel === 'page' ? tx.today : closedOn
   if (channel && isNews)
-    await savePetitionerNotification(tx, deps, matter, {what: 'result', way: channel, onDay: toldOn, words: text})
+    await savePetitionerNotification(tx, deps, matter, {
+      what: 'result',
+      way: channel,
+      onDay: toldOn,
+      words: text,
+      signer,
+    })
   else await addMatterNote(tx, deps, matter, {kind: 'closed', onDay: closedOn, words: redacted})
 }
 

@@ -6,11 +6,12 @@ import {linesToBlocks} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentTemplate,
+  signedDocumentPart,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {loadOfficeNames} from '#services/signatures'
-import {formatDay} from '#thai'
+import {type Day, formatDay} from '#thai'
 import {requireMatterLetterEditor} from '../letters/authorship.ts'
 import {loadCentreLetterSigning} from '../letters/signing.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
@@ -69,3 +70,11 @@ export const petitionerLetterTemplate: DocumentTemplate = {
   hasPrivateScan: true,
   unkept: unarchivedDocumentsQuery(templateName, 'telling', 'onDay', {way: 'letter'}),
 }
+
+/** Completes a form that has `petitionerLetterSignerField`. `day` names the form's field for the letter's date. */
+export const petitionerLetterPart = (deps: Deps, day: string, number?: string) =>
+  signedDocumentPart<{id: string; unitId: string}>(deps, petitionerLetterTemplate, {
+    day: (_, input) => (input.way === 'letter' ? (input[day] as Day | null) : null),
+    ...(number && {number}),
+    signing: ({id, unitId}) => loadCentreLetterSigning(deps, deps.db, {unitId, matterId: id, day: deps.clock.today()}),
+  })

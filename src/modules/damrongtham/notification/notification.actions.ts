@@ -82,7 +82,7 @@ export async function notifyPetitioner(
   id: string,
   input: PetitionerNotificationInput,
 ): Promise<void> {
-  const {what, way, letter, alone = false, toAll = false, version} = input
+  const {what, way, letter, signer, alone = false, toAll = false, version} = input
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   const hasResult = (await findResultNotification(tx.db, id)) !== undefined
   if (!listAllowedNotificationTypes(matter, hasResult).includes(what))
@@ -113,7 +113,7 @@ export async function notifyPetitioner(
     tx,
     deps,
     matter,
-    {what, way, onDay, words: text, letter: way === 'letter' ? letter : null},
+    {what, way, onDay, words: text, letter: way === 'letter' ? letter : null, signer},
     {alone, toAll},
   )
 }
@@ -121,6 +121,7 @@ export async function notifyPetitioner(
 type NewNotification = Pick<PetitionerNotificationTable, 'what' | 'way' | 'onDay'> & {
   words: string
   letter?: string | null
+  signer?: string | null | undefined
 }
 
 /**
@@ -131,7 +132,7 @@ export async function savePetitionerNotification(
   tx: Tx,
   deps: Deps,
   matter: MatterTable,
-  {words: text, ...notification}: NewNotification,
+  {words: text, signer, ...notification}: NewNotification,
   {alone = false, toAll = false} = {},
 ) {
   const {id: matterId, unitId} = matter
@@ -149,7 +150,7 @@ export async function savePetitionerNotification(
   const stands = Number(notification.what === 'result')
   const id = await petitionerNotifications.add(tx, {...notification, matterId, noteId, stands}, 'told', {unitId})
   if (notification.way === 'letter')
-    await archiveIssuedDocument(tx, deps, petitionerLetterTemplate, id, {on: notification.onDay})
+    await archiveIssuedDocument(tx, deps, petitionerLetterTemplate, id, {on: notification.onDay, signerId: signer})
   const first = (toldOn: string | null) =>
     toldOn !== null && toldOn < notification.onDay ? toldOn : notification.onDay
   // Always update the matter to increase its version, so that a form open in another tab gets a conflict.

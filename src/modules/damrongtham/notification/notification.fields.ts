@@ -2,6 +2,7 @@
 // them.
 
 import type {Translate} from '#core'
+import {optionalSignerField} from '#services/signatures'
 import type {Day} from '#thai'
 import {correctionReason, field, type Input, type Option, type VersionedInput} from '#web'
 import {matterOutcomes} from '../matter/matter.ts'
@@ -26,6 +27,12 @@ export const replyChannelOptions = (
     ...(value === replyWay && {help: t('telling.chosen')}),
   }))
 
+/** The signer of the letter to a petitioner, for a form whose field `way` chooses the channel. */
+export const petitionerLetterSignerField = field.custom(
+  {...optionalSignerField.widget, shownIf: {field: 'way', is: ['letter']}},
+  optionalSignerField.schema,
+)
+
 export const petitionerNotificationFields = {
   what: field.radios(['progress', 'result'], 'matter.told', {label: 'matter.field.told'}),
   words: field.textarea(maxMatterTextLength + 2000, {...textFieldMessageKeys('telling'), optional: true}),
@@ -34,12 +41,14 @@ export const petitionerNotificationFields = {
   way: field.radios(petitionerChannels, 'matter.replyWay', {label: 'matter.field.replyWay'}),
   onDay: field.actDay({label: 'telling.onDay'}),
   letter: field.text(120, {label: 'matter.field.toldLetter', help: 'telling.letterHelp', optional: true}),
+  signer: petitionerLetterSignerField,
 }
 /** The input for notifying a petitioner. `alone` stops the notification from being copied to joined matters. */
 export type PetitionerNotificationInput = Omit<
   VersionedInput<typeof petitionerNotificationFields>,
-  'alone' | 'toAll'
+  'alone' | 'toAll' | 'signer'
 > & {
+  signer?: string | null
   alone?: boolean
   toAll?: boolean
 }

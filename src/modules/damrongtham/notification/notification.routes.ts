@@ -1,7 +1,7 @@
 import {type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {listDuplicateRegistryNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
+import {showDocument, showIssuedDocument} from '#services/documents'
 import {
   buildTranslatedOptions,
   type Ctx,
@@ -35,7 +35,7 @@ import {validateInternalTexts} from '../petitioner/naming.ts'
 import {revealPetitioner} from '../petitioner/petitioner.actions.ts'
 import {validateMatterActionDate} from '../report/timeline.store.ts'
 import {closeMatter, matterWithdrawal, reopenMatter} from './closing.actions.ts'
-import {buildPetitionerLetter, petitionerLetterTemplate} from './letter.ts'
+import {buildPetitionerLetter, petitionerLetterPart, petitionerLetterTemplate} from './letter.ts'
 import {
   addOfficerNote,
   listPetitionerChannels,
@@ -151,10 +151,20 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
     ...at('telling'),
     elsewhere: async (matter) => ((await tellableNow(matter)).length > 0 ? null : matterPath(matter.id)),
     fields: petitionerNotificationFields,
+    part: petitionerLetterPart(deps, 'onDay', 'letter'),
     async widgets(matter, t) {
       const whats = await tellableNow(matter)
       if (whats.length === 0)
-        return {...textOnlyWidgets, what: null, alone: null, toAll: null, way: null, onDay: null, letter: null}
+        return {
+          ...textOnlyWidgets,
+          what: null,
+          alone: null,
+          toAll: null,
+          way: null,
+          onDay: null,
+          letter: null,
+          signer: null,
+        }
       const channels = await listPetitionerChannels(deps, deps.db, matter)
       const hasJoined = (await listJoinedMatters(deps.db, matter.id)).length > 0
       const fixed = matter.state === 'answered' && {help: await suggestNotificationText(deps, matter)}
@@ -164,7 +174,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
         alone: hasJoined && whats.includes('progress') ? {} : null,
         toAll: hasJoined ? {} : null,
         way: {options: replyChannelOptions(matter, channels, t)},
-        letter: channels.includes('letter') ? {} : null,
+        ...(!channels.includes('letter') && {letter: null, signer: null}),
       }
     },
     async values(matter) {
@@ -178,7 +188,6 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
         }
       )
     },
-    questions: (_, {letter, onDay}) => listDuplicateRegistryNumberQuestions(deps.db, letter, onDay),
     run: (tx, {id}, input, {version}) => notifyPetitioner(tx, deps, id, {...input, version}),
   })
   form('asking', {

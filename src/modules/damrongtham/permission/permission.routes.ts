@@ -183,7 +183,9 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
         it: await loadPermitCase(deps, deps.db, request),
       }
     },
-    ...buildCaseStepFormOptions<PermitCase>(deps, 'permission', recordPermitStep),
+    ...buildCaseStepFormOptions<PermitCase>(deps, 'permission', recordPermitStep, ({request}) => ({
+      unitId: request.unitId,
+    })),
     widgets: ({it}, t) => buildUnfulfilledDutyRoundDropdown(listDelayExplanationDeadlines(it), t),
     version: ({version}) => version,
   })

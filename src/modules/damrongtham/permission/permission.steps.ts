@@ -3,6 +3,7 @@
 
 import {preselectDutyRoundFromQuery, recurringDutyRoundField} from '#modules/compliance'
 import {archiveIssuedDocument} from '#services/documents'
+import {optionalSignerField} from '#services/signatures'
 import {addDays} from '#thai'
 import {field, toUntranslatedOptions} from '#web'
 import {buildFieldError, multipleChoiceSchema} from '#web/fields'
@@ -71,14 +72,16 @@ const delayStep = step({
     roundCountsFrom: recurringDutyRoundField,
     letter: counterLetterNumberField,
     secondLetter: secondLetterNumberField,
+    signer: optionalSignerField,
   }),
+  letter: {template: permitTemplates.delay.name, day: 'explainedOn'},
   values: ({request, today}) => ({explainedOn: request.decidedOn ? null : today}),
   suggest: (it, ctx) => preselectDutyRoundFromQuery(listDelayExplanationDeadlines(it), ctx),
   check: ({explainedOn, expectedOn}) => validateDateOrder([explainedOn, ['expectedOn', expectedOn]]),
-  async take(tx, deps, {request}, input) {
+  async take(tx, deps, {request}, {signer, ...input}) {
     const id = await permitDelays.add(tx, {...input, requestId: request.id}, 'explained', {unitId: request.unitId})
     await permitRequests.update(tx, request, {})
-    await archiveIssuedDocument(tx, deps, permitTemplates.delay, id, {on: input.explainedOn})
+    await archiveIssuedDocument(tx, deps, permitTemplates.delay, id, {on: input.explainedOn, signerId: signer})
   },
 })
 
@@ -107,11 +110,13 @@ const notificationStep = step({
   fields: ({request, today}) => ({
     toldOn: boundedActionDateField(request.decidedOn, today),
     letter: counterLetterNumberField,
+    signer: optionalSignerField,
   }),
+  letter: {template: permitTemplates.result.name, day: 'toldOn'},
   values: ({today}) => ({toldOn: today}),
-  async take(tx, deps, {request}, input) {
+  async take(tx, deps, {request}, {signer, ...input}) {
     await permitRequests.change(tx, request, {...input, state: 'ended'}, 'told')
-    await archiveIssuedDocument(tx, deps, permitTemplates.result, request.id, {on: input.toldOn})
+    await archiveIssuedDocument(tx, deps, permitTemplates.result, request.id, {on: input.toldOn, signerId: signer})
   },
 })
 
@@ -121,12 +126,14 @@ const returnStep = step({
   fields: ({request: {supplyBy}, today}) => ({
     letter: counterLetterNumberField,
     decidedOn: optionalBoundedActionDateField(supplyBy && addDays(supplyBy, 1), today),
+    signer: optionalSignerField,
   }),
-  async take(tx, deps, {request}, input) {
+  letter: {template: permitTemplates.result.name, day: 'decidedOn'},
+  async take(tx, deps, {request}, {signer, ...input}) {
     const decidedOn = input.decidedOn ?? tx.today
     const ended = {state: 'ended', decision: 'returned', decidedOn, toldOn: decidedOn} as const
     await permitRequests.change(tx, request, {...input, ...ended}, 'returned')
-    await archiveIssuedDocument(tx, deps, permitTemplates.result, request.id, {on: decidedOn})
+    await archiveIssuedDocument(tx, deps, permitTemplates.result, request.id, {on: decidedOn, signerId: signer})
   },
 })
 

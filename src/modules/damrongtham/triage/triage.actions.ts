@@ -8,12 +8,17 @@ import {barPeopleInvolvedInMatter} from '../concern/concern.actions.ts'
 import {type InvolvedPeopleAnswer, peopleConcernedFields} from '../concern/concern.form.ts'
 import {matterActionDateField} from '../desk/matter-form.ts'
 import {officeDefinedSelectField} from '../entry/entry.fields.ts'
+import {loadCentreLetterSigning} from '../letters/signing.ts'
 import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNatures} from '../matter/matter.ts'
 import {closeLockedMatter, validateMatterClosureDetails} from '../notification/closing.actions.ts'
 import {fieldErrorIf, listPetitionerChannels} from '../notification/notification.actions.ts'
-import {matterClosingFields, textFieldMessageKeys} from '../notification/notification.fields.ts'
+import {
+  matterClosingFields,
+  petitionerLetterSignerField,
+  textFieldMessageKeys,
+} from '../notification/notification.fields.ts'
 import {maxMatterTextLength, petitionerChannels, translateToThai} from '../notification/notification.ts'
 import {updateMatterTimelines, validateMatterActionDate} from '../report/timeline.store.ts'
 import {canTriageMatter} from './triage.ts'
@@ -31,11 +36,16 @@ export const triageFields = {
     {kind: 'radios', label: 'sorting.way', help: 'sorting.wayHelp'},
     optionalChoice([...petitionerChannels, 'later']),
   ),
+  signer: petitionerLetterSignerField,
   sortedOn: matterActionDateField('matter.field.sortedOn'),
 }
 export type TriageInput = Input<typeof triageFields>
-type TriageRequest = Omit<VersionedInput<typeof triageFields>, 'sortedOn' | keyof typeof peopleConcernedFields> & {
+type TriageRequest = Omit<
+  VersionedInput<typeof triageFields>,
+  'sortedOn' | 'signer' | keyof typeof peopleConcernedFields
+> & {
   sortedOn?: Day | null
+  signer?: string | null
 }
 
 const unansweredConcern: InvolvedPeopleAnswer = {bars: null, problems: []}
@@ -76,5 +86,12 @@ export async function triageMatter(tx: Tx, deps: Deps, id: string, input: Triage
     after: {sortedOn: onDay},
   })
   await updateMatterTimelines(tx, [id], onDay)
-  if (ending) await closeLockedMatter(tx, deps, await matters.locked(tx, id, null), ending, channel)
+  if (!ending) return
+  // The form offered its signers before it was known whom the matter concerns. If that bars the choice, the usual signer
+  // of such a matter signs.
+  const signing =
+    concern.bars?.length &&
+    (await loadCentreLetterSigning(deps, tx.db, {unitId: matter.unitId, matterId: id, day: onDay}))
+  const signer = signing && !signing.signers.some((each) => each.id === input.signer) ? null : input.signer
+  await closeLockedMatter(tx, deps, await matters.locked(tx, id, null), {...ending, signer}, channel)
 }

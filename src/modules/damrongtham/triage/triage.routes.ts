@@ -19,6 +19,7 @@ import {handoverPath} from '../handover/handover.ts'
 import {loadCentreOptionLists} from '../lists.ts'
 import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {petitionerLetterPart} from '../notification/letter.ts'
 import {listPetitionerChannels} from '../notification/notification.actions.ts'
 import {replyChannelOptions} from '../notification/notification.fields.ts'
 import {validateMatterActionDate} from '../report/timeline.store.ts'
@@ -41,6 +42,7 @@ export function triageRoutes(router: Routes, deps: Deps): void {
         importance: officeDefinedSelectField(importance),
       }
     },
+    part: petitionerLetterPart(deps, 'sortedOn'),
     async widgets(matter, t, {state}) {
       const topics = (await topicsForHr()).join(', ')
       const ends = listTriageOutcomes(matter).map((value) => ({
@@ -59,7 +61,8 @@ export function triageRoutes(router: Routes, deps: Deps): void {
         named: {...closedTo, optional: names.length > 0 || matter.concernAskedOn !== null},
         topic: {optional: false},
         way: {options: [...channelOptions, {value: 'later', label: t('sorting.later')}]},
-        ...(matter.state === 'ours' && !state.body.elsewhere && {elsewhere: null, way: null}),
+        ...(!channelOptions.some(({value}) => value === 'letter') && {signer: null}),
+        ...(matter.state === 'ours' && !state.body.elsewhere && {elsewhere: null, way: null, signer: null}),
       }
     },
     async values(matter) {

@@ -4,7 +4,7 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
-import {signerWidget} from '#services/signatures'
+import {signerField, signerWidget} from '#services/signatures'
 import {type Ctx, field, formGroup, type Routes, toUntranslatedOptions} from '#web'
 import {requiredChoice, thaiDate} from '#web/fields'
 import {buildConductMeasureSigningPolicy, recordMisconductMeasureSigner} from './ethics.actions.ts'
@@ -24,7 +24,7 @@ const breachFields = ({clock}: Deps) => ({
   standard: standardField([]),
   what: field.textarea(4000),
   measure: field.radios(conductBreachSanctions, 'misconduct.measure', {help: 'misconduct.measureHelp'}),
-  orderedBy: field.choiceOrText(240),
+  orderedBy: signerField,
   orderedOn: field.withSchema(
     field.actDay(),
     thaiDate().refine((day) => day <= clock.today(), 'ethics.dayAhead'),

@@ -40,6 +40,7 @@ const noticePhrases = {
 
 export const complainantNotifiedStep = defineStepKind({
   kind: 'told',
+  asksSigner: () => true,
   area: 'complainant',
   about: 'docket',
   by: 'edit',

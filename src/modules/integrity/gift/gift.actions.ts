@@ -144,7 +144,7 @@ export async function sendGiftReportToMinistry(
   id: string,
   sending: GiftReportForwardingInput,
 ): Promise<void> {
-  const {version, files, signer: _, scan, signerChanges, ...input} = sending
+  const {version, files, scan, signerChanges, ...input} = sending
   const gift = await lockGiftForChange(tx, 'sending', id, version)
   await gifts.change(tx, gift, input, 'sent-up')
   await archiveGiftReport(tx, deps, id, {on: input.sentUpOn, scan, signerChanges})
@@ -152,7 +152,7 @@ export async function sendGiftReportToMinistry(
 }
 
 export async function recordGiftRulingFromPaper(tx: Tx, deps: Deps, id: string, ruling: PaperGiftRulingInput) {
-  const {version, files, letter, signer: _, scan, signerChanges, ...input} = ruling
+  const {version, files, letter, scan, signerChanges, ...input} = ruling
   const gift = await lockGiftForChange(tx, 'paper-decision', id, version)
   await applyRuling(tx, gift, input, 'decided-on-paper')
   const paper = {signer: input.decidedByName, doneOn: input.decidedOn, paperNumber: null}

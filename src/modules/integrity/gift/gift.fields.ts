@@ -1,8 +1,8 @@
 // The fields of the gift forms. The report form covers every particular that the regulation requires (GF-03).
 import type {Reader} from '#core'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {signedOriginalFields} from '#services/documents'
-import {commonPaperRecordFields} from '#services/signatures'
+import {signedCopyFields} from '#services/documents'
+import {commonPaperRecordFields, signerField} from '#services/signatures'
 import {field, type Input, type Option, type VersionedInput} from '#web'
 import {optionalChoice} from '#web/fields'
 import {giftItemKinds, giftOutcomes, giverTypes, requiredGiftReportDetails} from './gift.ts'
@@ -57,10 +57,10 @@ export type GiftRulingInput = VersionedInput<typeof giftRulingFields>
 
 export const paperGiftRulingFields = {
   ...giftRulingFields,
-  decidedByName: field.choiceOrText(240),
+  decidedByName: signerField,
   decidedOn: field.actDay(),
   letter: field.text(120, {optional: true, label: 'gift.field.letter'}),
-  ...signedOriginalFields,
+  ...signedCopyFields,
   files: giftFilesField,
 }
 export type PaperGiftRulingInput = VersionedInput<typeof paperGiftRulingFields>
@@ -69,7 +69,7 @@ export const giftReportForwardingFields = {
   sentUpTo: field.text(240),
   sentUpLetter: field.text(120),
   sentUpOn: field.actDay(),
-  ...signedOriginalFields,
+  ...signedCopyFields,
   files: giftFilesField,
 }
 export type GiftReportForwardingInput = VersionedInput<typeof giftReportForwardingFields>

@@ -51,6 +51,7 @@ const findLastHearingStep = <K extends 'charged' | 'charge-served' | 'heard'>(
 
 export const chargeIssuedStep = defineStepKind({
   kind: 'charged',
+  asksSigner: (now) => !findActiveInquiryCommittee(now),
   area: 'inquiry',
   about: 'accused',
   by: 'inquire',

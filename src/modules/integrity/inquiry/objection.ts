@@ -42,6 +42,7 @@ const buildDateRow = (label: string, day: string) => ({
 
 export const memberObjectionStep = defineStepKind({
   kind: 'objection',
+  asksSigner: () => true,
   area: 'inquiry',
   about: 'accused',
   by: 'edit',

@@ -68,6 +68,7 @@ export const penaltyServedStep = defineStepKind({
  */
 export const payingOfficeNotifiedStep = defineStepKind({
   kind: 'payer-told',
+  asksSigner: () => true,
   area: 'penalty',
   about: 'accused',
   by: 'edit',

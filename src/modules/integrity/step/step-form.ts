@@ -5,8 +5,9 @@ import {z} from 'zod'
 import type {Translate} from '#core'
 import {invalid, type Problem, readJson} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
+import {buildDocumentSignerWidget, proposeDocumentSigner} from '#services/documents'
 import {filterUploadsByField} from '#services/files'
-import {requiredScansField} from '#services/signatures'
+import {optionalSignerField, requiredScansField, signerField} from '#services/signatures'
 import {formatDay} from '#thai'
 import {buildFormWidgets, type Ctx, type Fields, field, type RequestState, type Upload} from '#web'
 import {zodErrorToFieldErrors} from '#web/fields'
@@ -19,7 +20,9 @@ import {isSignerBarred} from '../power/commander.ts'
 import * as ask from './ask.ts'
 import {getEarliestStepDate} from './backdating.ts'
 import {type OutgoingTexts, selectOutgoingTexts, selectTextsForAccused} from './disclosure.ts'
+import {loadStepDocumentSigning} from './document-signing.ts'
 import {isDocketOrderStep, validateDocketOrderNumber} from './order-number.ts'
+import {docketStepDocumentTemplate} from './paper.ts'
 import {buildStepSignerWidget} from './signer.ts'
 import type {
   CommonStepFormInput,
@@ -47,7 +50,7 @@ const maxTextLength = 20_000
 const buildPaperQuestions = ({isOrder, letter}: StepKind) => ({
   onDay: ask.dateQuestion({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn'}),
   letter: (isOrder || !letter ? ask.text : ask.optionalText)(60, {width: 'medium'}),
-  signer: ask.text(200, {label: 'paperRecord.field.signer'}),
+  signer: {...signerField, say: () => null},
 })
 
 /** Builds the questions that let a namesake or an everyday word past the guard of a secret complainant's name. */
@@ -129,6 +132,10 @@ export const stepDateFields = questionsToFields(
 export const getInitialAnswers = (asks: ask.StepQuestions) =>
   Object.fromEntries(Object.entries(asks).flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
 
+/** Loads the signers whom a new step's form offers. A stored step's signer is corrected with its letter's number. */
+const loadOfferedSigning = async (kind: StepKind, at: DocketStepContext) =>
+  !at.isCorrection && kind.asksSigner?.(at) ? loadStepDocumentSigning(at.deps, at.db, at, at.today) : undefined
+
 /** Builds the fields of a step's form and their initial values. */
 export async function buildStepForm(kind: StepKind, at: DocketStepContext, t: Translate, ctx?: Ctx) {
   const asks = await buildStepQuestions(kind, at)
@@ -136,13 +143,26 @@ export async function buildStepForm(kind: StepKind, at: DocketStepContext, t: Tr
   const scans = at.isCorrection
     ? field.files({...requiredScansField.widget, optional: true, help: 'docket.help.otherScan'})
     : requiredScansField
-  const all: Fields = {...asks, ...(kind.files && !kind.takenFrom?.(at) && {files}), ...(at.fromPaper && {scans})}
+  const signing = await loadOfferedSigning(kind, at)
+  const all: Fields = {
+    ...asks,
+    ...(signing && {signer: signerField}),
+    ...(kind.files && !kind.takenFrom?.(at) && {files}),
+    ...(at.fromPaper && {scans}),
+  }
   const labels = Object.entries(all).map(([name, each]) => [name, {label: getFieldLabelKey(kind, name, each)}])
   const changes = {
     ...Object.fromEntries(labels),
     ...(at.fromPaper && ctx && {signer: await buildStepSignerWidget(kind, at, ctx)}),
+    ...(signing && {signer: await buildDocumentSignerWidget(signing)}),
   }
-  return {fields: buildFormWidgets(all, kind.area, t, changes).visible, first: getInitialAnswers(asks)}
+  const address = {kind: docketStepDocumentTemplate.name, subjectId: ''}
+  const first = getInitialAnswers(asks)
+  if (signing) first.signer = await proposeDocumentSigner(at.db, address, signing)
+  return {
+    fields: buildFormWidgets(all, kind.area, t, changes).visible,
+    first,
+  }
 }
 
 /**
@@ -248,6 +268,7 @@ export async function parseStepForm(
     uploads,
     isProposed,
     signer,
+    signerId: kind.asksSigner?.(at) ? optionalSignerField.schema.safeParse(body.signer).data : null,
   }
   return {step, mark: {doneOn: onDay, paperNumber: letter, signer, scans}}
 }

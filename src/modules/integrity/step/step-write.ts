@@ -45,6 +45,8 @@ export type NewStep<K extends DocketStepName = DocketStepName> = Pick<StepDraft<
     isProposed?: boolean
     /** The name of the person who signed the step on paper. */
     signer?: string | null
+    /** The choice of who signs the document that the step issues. */
+    signerId?: string | null | undefined
   }
 
 /** Stores the current names of the office and of the writer's unit in a document. */
@@ -104,7 +106,8 @@ export async function writeStep<K extends DocketStepName>(tx: Tx, at: DocketStep
   }
   const id = await docketSteps.add(tx, row, isProposed ? 'step-proposed' : 'step-recorded', {unitId})
   await attachUploads(tx, uploads, {subject: docketStepSubject, subjectId: id, unitId, sealWith: deps.keys})
-  if (paper && !isProposed) await archiveIssuedDocument(tx, deps, docketStepDocumentTemplate, id, {on: row.onDay})
+  if (paper && !isProposed)
+    await archiveIssuedDocument(tx, deps, docketStepDocumentTemplate, id, {on: row.onDay, signerId: step.signerId})
   if (kind === 'added') {
     await refreshDocketAccess(tx, docket.id)
     await raiseAlertsForNewAccessBars(tx, at)

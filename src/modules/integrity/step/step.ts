@@ -97,6 +97,8 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
    * names the only fields that reach the accused, through a later document.
    */
   handed?: true | readonly string[]
+  /** Whether the step's document is signed for the governor without a request, so that its form asks who signs. */
+  asksSigner?(now: DocketSnapshot): boolean
   letter?: FieldRequirement
   /**
    * Set if the step's document is a provincial order, in which case an entered number must be unused in the register.

@@ -198,11 +198,11 @@ export async function recordDataSubjectNotification(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: DataSubjectNotificationInput,
+  {signer, ...input}: DataSubjectNotificationInput,
   version: number,
 ) {
   await breaches.change(tx, await lockBreachForStep(tx, 'telling', id, version), input, 'told')
-  await archiveIssuedDocument(tx, deps, dataSubjectNotificationTemplate, id, {on: input.toldOn})
+  await archiveIssuedDocument(tx, deps, dataSubjectNotificationTemplate, id, {on: input.toldOn, signerId: signer})
 }
 
 const ownerOf = ({id, unitId}: BreachTable, {keys}: Deps) => ({

@@ -1,6 +1,8 @@
 // The fields of a breach's forms, and the rules between them.
+
 import type {Tx} from '#core'
 import type {SignedOriginalScanInput} from '#services/documents'
+import {optionalSignerField} from '#services/signatures'
 import {bangkokDay, bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, multipleChoiceSchema, requiredText, thaiDate} from '#web/fields'
@@ -55,6 +57,7 @@ export const dataSubjectNotificationFields = {
   toldOn: field.actDay(),
   toldHow: field.text(240, {help: true}),
   remedy: field.textarea(4000, {rows: 3, help: true}),
+  signer: optionalSignerField,
 }
 
 export type BreachDetailsInput = Input<typeof breachDetailFields>
@@ -63,7 +66,9 @@ export type BreachNoticeInput = Omit<Input<typeof breachNoticeFields>, 'withoutR
   isNoticeComplete?: boolean | null
 } & SignedOriginalScanInput
 export type BreachSupplementInput = Input<typeof breachSupplementFields> & SignedOriginalScanInput
-export type DataSubjectNotificationInput = Input<typeof dataSubjectNotificationFields>
+export type DataSubjectNotificationInput = Omit<Input<typeof dataSubjectNotificationFields>, 'signer'> & {
+  signer?: string | null
+}
 
 type Moment = Pick<Tx, 'now' | 'today'>
 

@@ -22,6 +22,7 @@ import {
   translatorFor,
 } from '#web'
 import {buildFieldError} from '#web/fields'
+import {loadPrivacyLetterSigning} from '../paper.ts'
 import {privacyCrumb} from '../privacy.ts'
 import * as act from './breach.actions.ts'
 import {
@@ -168,6 +169,10 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
   form('telling', {
     ...step('telling'),
     fields: dataSubjectNotificationFields,
+    part: signedDocumentPart<BreachTable>(deps, dataSubjectNotificationTemplate, {
+      day: 'toldOn',
+      signing: ({unitId}) => loadPrivacyLetterSigning(deps, deps.db, unitId),
+    }),
     adapt: ({knownAt}) => ({toldOn: since(bangkokDay(knownAt))}),
     values: () => ({toldOn: today()}),
     ...versioned(act.recordDataSubjectNotification),

@@ -4,7 +4,7 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {findOfficialsByName} from '#modules/personnel'
 import {archiveIssuedDocument} from '#services/documents'
 import {attachUploads} from '#services/files'
-import {removeScans} from '#services/signatures'
+import {optionalSignerField, removeScans} from '#services/signatures'
 import {type Day, fullName, toIdentifierComparisonKey} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalIdentifierNumber} from '#web/fields'
@@ -37,9 +37,10 @@ export const dataRequestAnswerFields = {
   answer: field.textarea(8000, {optional: true, help: true}),
   answeredOn: field.actDay(),
   letter: field.text(120, {optional: true, help: true}),
+  signer: optionalSignerField,
   files: field.files({accept: buildAcceptAttribute()}),
 }
-type Answer = Input<typeof dataRequestAnswerFields>
+type Answer = Omit<Input<typeof dataRequestAnswerFields>, 'signer'> & {signer?: string | null}
 
 /**
  * Validates the office's answer to a personal data request. An explanation is required, unless the office grants an
@@ -148,12 +149,12 @@ export const dataRequestReceiptCorrection = dataRequests.correction({
  * Records the answer to a request and archives the answer letter.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function answerDataRequest(tx: Tx, deps: Deps, id: string, {files, ...input}: Answer) {
+export async function answerDataRequest(tx: Tx, deps: Deps, id: string, {files, signer, ...input}: Answer) {
   const row = await dataRequests.lockForUpdate(tx, id, 'answer', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
   await dataRequests.change(tx, row, input, 'answered')
   await attachUploads(tx, files, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: deps.keys})
-  await archiveIssuedDocument(tx, deps, dataRequestAnswerLetterTemplate, id, {on: input.answeredOn})
+  await archiveIssuedDocument(tx, deps, dataRequestAnswerLetterTemplate, id, {on: input.answeredOn, signerId: signer})
 }
 
 /**

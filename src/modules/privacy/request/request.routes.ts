@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, type Translate, transact} from '#core'
 import {conflict, forbidden, notFound, shortIdCode} from '#lib'
 import {showDestroyedRecord} from '#services/disposal'
-import {listDuplicateRegistryNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
+import {showDocument, showIssuedDocument, signedDocumentPart} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {loadTimeline, parseBeforeCursor} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -22,7 +22,7 @@ import {
 } from '#web'
 import {buildPersonalDataCopy, zipPersonalDataCopy} from '../copy/copy.ts'
 import {requireOwnProvinceId} from '../law.ts'
-import {privacyDocumentView} from '../paper.ts'
+import {loadPrivacyLetterSigning, privacyDocumentView} from '../paper.ts'
 import {privacyCrumb} from '../privacy.ts'
 import {
   answerDataRequest,
@@ -131,11 +131,11 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       back: dataRequestPath(row.id),
     }),
     check: (input, row) => validateDataRequestAnswer(input, row, deps.clock.today()),
-    questions: ({id}, {letter, answeredOn}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, letter, answeredOn, {
-        kind: dataRequestAnswerLetterTemplate.name,
-        subjectId: id,
-      }),
+    part: signedDocumentPart<RequestTable>(deps, dataRequestAnswerLetterTemplate, {
+      day: 'answeredOn',
+      number: 'letter',
+      signing: ({unitId}) => loadPrivacyLetterSigning(deps, deps.db, unitId),
+    }),
     run: (tx, {id}, input) => answerDataRequest(tx, deps, id, input),
     redirect: (_, {id}) => dataRequestPath(id),
   })

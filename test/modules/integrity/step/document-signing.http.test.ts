@@ -1,4 +1,5 @@
 import test from 'ava'
+import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {editDocumentWordingPath} from '#services/documents'
 import type {Client} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
@@ -11,6 +12,7 @@ import {
   salaryDeductionInput,
   setUpDisciplinaryDecisionOffice,
 } from '../../../support/services/disciplinary-decisions.ts'
+import {chooseOtherSigner} from '../../../support/services/signer-field.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../../support/services/wording.ts'
 
 const once = onceOf(test)
@@ -142,4 +144,21 @@ test('the edited head and foot of a proposed letter reach its request, its copy 
   await sign([chief], {outcome: 'return', returnTo: '0', words: 'แก้ไข'})
   await take('reported-up', {to: 'ministry-subcommittee', replaces: (await page(officer)).steps[0].id})
   t.regex(await print(officer, (await page(officer)).steps[0].paper), letter)
+})
+
+test('a step that issues a document for the governor preselects its signer, and archives another who is chosen', async (t) => {
+  const {deps, begun, officer} = await setUpDisciplinaryDecisionOffice(t)
+  const deputyId = await insertDeputyWithMandates(deps, {kind: 'delegated'})
+  const {take, page, heard, id} = await begun('minor')
+  for (const [kind, fields, isDeputy] of [
+    ['told', {what: 'receipt'}, false],
+    ['charged', chargeInput, true],
+    ['payer-told', {to: 'คลังจังหวัด'}, false],
+  ] as const) {
+    if (kind === 'payer-told') await heard().then(() => take('penalty-ordered', salaryDeductionInput))
+    const signer = await chooseOtherSigner(t, officer, newStepPath(id, kind))
+    t.is(signer === deputyId, isDeputy, 'the last choice is preselected')
+    await take(kind, {...fields, signer})
+    t.regex(await print(officer, (await page(officer)).steps[0].paper), isDeputy ? ofDeputy('delegated') : ofGovernor)
+  }
 })

@@ -149,14 +149,14 @@ export async function issueFindingEdition(
   tx: Tx,
   deps: Deps,
   id: string,
-  {letter, version}: {letter: string | null; version: number},
+  {letter, signer, version}: {letter: string | null; signer?: string | null; version: number},
 ): Promise<void> {
   const locked = await lockProposedEdition(tx, id, 'work', version)
   if (findingChangeNeedsGovernorApproval(locked.engagement)) throw conflict('edition.problem.governor')
   const method = await reviewMethodFor(tx, locked)
   if (method === null || method === 'peer') throw forbidden('edition.problem.secondPerson')
   await putInForce(tx, locked, {way: method, letter, endedByName: tx.actor.name})
-  await archiveIssuedDocument(tx, deps, findingEditionLetter, id, {on: tx.today})
+  await archiveIssuedDocument(tx, deps, findingEditionLetter, id, {on: tx.today, signerId: signer})
 }
 
 type Numbering = SignedOriginalScanInput & {

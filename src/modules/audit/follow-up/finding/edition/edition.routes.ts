@@ -3,6 +3,7 @@ import {conflict, forbidden, idPattern, notFound, orNotFound, Refusal} from '#li
 import {requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {readSetting} from '#services/settings'
+import {optionalSignerField} from '#services/signatures'
 import {
   type Ctx,
   correctionReason,
@@ -14,6 +15,7 @@ import {
   translatorFor,
 } from '#web'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
+import {loadChiefAuditorSigning} from '../../../letter-signing.ts'
 import {buildAuditApprovalRequestForm, listApprovalRequestSummaries} from '../../../paper-refs.ts'
 import {buildOfficeDefinedOptions} from '../finding.fields.ts'
 import {findingSubpageCrumbs} from '../finding.page.ts'
@@ -72,7 +74,15 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
   form('issue', {
     path: editionRoute,
     postTo: `${editionRoute}/issue`,
-    fields: {letter: field.text(120, {label: 'edition.letter', help: 'edition.letterHelp', optional: true})},
+    fields: {
+      letter: field.text(120, {label: 'edition.letter', help: 'edition.letterHelp', optional: true}),
+      signer: optionalSignerField,
+    },
+    part: signedDocumentPart<LoadedEdition>(deps, findingEditionLetter, {
+      day: () => deps.clock.today(),
+      signing: async ({edition, finding}) =>
+        isEditionProposed(edition) ? loadChiefAuditorSigning(deps, deps.db, finding.unitId) : undefined,
+    }),
     version: ({edition}) => edition.version,
     view: 'audit/finding/edition',
     async model(found, shown, ctx) {
@@ -87,7 +97,7 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
       }
       return findingEditionPage(data, shown, getPageViewerContext(ctx, deps))
     },
-    run: (tx, {edition}, {letter}, {version}) => act.issueFindingEdition(tx, deps, edition.id, {letter, version}),
+    run: (tx, {edition}, input, {version}) => act.issueFindingEdition(tx, deps, edition.id, {...input, version}),
     flash: 'edition.said.issued',
   })
   form('drop', {

@@ -32,6 +32,7 @@ test('the auditee sees an amendment only after a second person issues it, togeth
   for (const who of [auditor, governor]) t.is((await who.client.post(`${edition}/issue`, {version: '1'})).status, 403)
   const waitsFor = async ({client}: typeof chief) => (await client.get('/')).text.includes(edition)
   t.deepEqual(await Promise.all([chief, auditor, governor].map(waitsFor)), [true, false, false])
+  t.regex((await chief.client.get(edition)).text, /name="signer" type="radio"[^>]* checked/)
   await office.issues(edition)
   t.false(await waitsFor(chief))
   t.is((await chief.client.post(`${edition}/issue`, {version: '1'})).status, 409, 'in a second tab')
