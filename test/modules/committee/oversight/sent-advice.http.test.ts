@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {signedOriginalPath} from '#services/documents'
 import {setUpMeetingWithResolution} from '../../../support/modules/committee/assignments.ts'
+import {appointMemberSecretary} from '../../../support/modules/committee/committees.ts'
 import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
@@ -78,6 +79,7 @@ test('pages show the same addressee as the printed letter, and show the recorded
 test('a letter names the officer who was chosen, whether it is drafted first or entered after it was signed', async (t) => {
   const {deps, secretary, project, signed} = await draftedAdvice(t)
   const {version: _, letter, sentOn, ...advice} = signed
+  await appointMemberSecretary(deps)
   const options = await readSignerOptions(t, secretary, `${project}/advice`)
   t.false(options.some(({value}) => value.startsWith('governor')))
   const signer = options.find(({help}) => help?.startsWith('เลขานุการ'))

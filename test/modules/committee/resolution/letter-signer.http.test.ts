@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {editDocumentWordingPath} from '#services/documents'
+import {appointMemberSecretary} from '../../../support/modules/committee/committees.ts'
 import {
   agendaItemInput,
   postAcceptedForm,
@@ -51,6 +52,7 @@ async function resolveItem(t: ExecutionContext, parties = '') {
 test('a notice of a resolution offers the chair first, and prints each offered signer with the offered position', async (t) => {
   const {deps, draft, listOptions} = await resolveItem(t)
   await insertDeputyWithMandates(deps, {kind: 'delegated', matters: ['committee-letters']})
+  await appointMemberSecretary(deps)
   const options = (await listOptions()).filter(({help}) => help)
   t.like(options[0], {selected: true})
   t.regex(
@@ -109,7 +111,8 @@ test('the chair’s notice keeps its edited head, until its addressee and signer
 })
 
 test('an invitation proposes the secretary, and is archived with the chair if the chair signed', async (t) => {
-  const {secretary, committeeId} = await setUpCommitteeWithMembers(t, {})
+  const {deps, secretary, committeeId} = await setUpCommitteeWithMembers(t, {})
+  await appointMemberSecretary(deps)
   const plan = {committeeId, heldOn: '15/2/2570', startsAt: '09:30', place: 'ห้องประชุม'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
   await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({}))

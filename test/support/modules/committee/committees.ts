@@ -67,3 +67,14 @@ export async function insertTestMember(
   await db.insertInto('committeeMember').values(row).execute()
   return row.id
 }
+
+/** Makes the last member of the only committee its member-secretary. */
+export async function appointMemberSecretary({db}: Deps): Promise<void> {
+  const {id} = await db
+    .selectFrom('committeeMember')
+    .select('id')
+    .where('capacity', '!=', 'chair')
+    .orderBy('id', 'desc')
+    .executeTakeFirstOrThrow()
+  await db.updateTable('committeeMember').set({capacity: 'member-secretary'}).where('id', '=', id).execute()
+}
