@@ -76,7 +76,7 @@ onceOf(test)('every form that issues a letter has the signer field, and preselec
       }
   }
   t.log(shown)
-  t.true(shown.length >= 8, 'the example has fewer of these forms open than it had')
+  t.true(shown.length >= 19, 'the example has fewer of these forms open than it had')
 })
 
 onceOf(test)('every field for a signer accepts what a browser sends for a choice and for a typed name', async (t) => {
