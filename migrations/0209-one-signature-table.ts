@@ -157,6 +157,7 @@ async function linkSteps(db: AnyDatabase, entries: Row[]): Promise<Row[]> {
     .execute()
   const filesByRequest = Map.groupBy(files, (file) => file.subjectId)
   const entriesBySignature = Map.groupBy(entries, (entry) => `${entry.doneOn} ${entry.signer}`)
+  const entriesByStep = Map.groupBy(entries, (entry) => entry.partId)
   const added: Row[] = []
   for (const step of steps) {
     const {decisionId, signedOn: doneOn, signedByName: signer, signedBy, capacity, mandateId, recordedAt} = step
@@ -168,7 +169,8 @@ async function linkSteps(db: AnyDatabase, entries: Row[]): Promise<Row[]> {
       same.find((each) => each.partId === step.id) ??
       candidates.find((each) => each.recordedAt === recordedAt) ??
       candidates[0] ??
-      ofRecord[0]
+      ofRecord[0] ??
+      (step.onPaper ? entriesByStep.get(step.id)?.[0] : undefined)
     const signature: Row = entry ?? {
       id: toIdAt(recordedAt, step.id),
       act: 'request-signed',
@@ -189,7 +191,9 @@ async function linkSteps(db: AnyDatabase, entries: Row[]): Promise<Row[]> {
       .filter((file) => file.storedAt >= recordedAt)
       .map((file) => file.id)
     signature.scans = JSON.stringify([...JSON.parse(signature.scans ?? '[]'), ...scans])
-    Object.assign(signature, {capacity, mandateId, lines: step.signature})
+    // The signer of a request that was set aside for the signer's changes was corrected only in its step.
+    if (signature.signer !== signer) signature.signerId = signedBy
+    Object.assign(signature, {doneOn, signer, capacity, mandateId, lines: step.signature})
     await db.updateTable('decisionStep').set({signatureId: signature.id}).where('id', '=', step.id).execute()
   }
   return added

@@ -195,6 +195,8 @@
 -- 0209-one-signature-table
 -- 0210-drop-former-signatures
 -- 0211-copies-for-signing
+-- 0212-record-signatures
+-- 0213-drop-record-signature-lines
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -3454,11 +3456,10 @@ CREATE TABLE IF NOT EXISTS docket_step (
   said text not null,
   typed text,
   paper text,
-  signature text,
   decision_id text check (length(decision_id) = 26),
   withdrawn_reason text check (substr(withdrawn_reason, -1) <> ' '),
   recorded_at text not null,
-  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), signature_id text check (length(signature_id) = 26),
   foreign key (docket_id) references docket (id)
 ) strict;
 
@@ -3648,7 +3649,6 @@ CREATE TABLE IF NOT EXISTS link (
   year integer check (typeof(year) in ('integer', 'null')),
   number integer check (typeof(number) in ('integer', 'null')),
   letter text check (length(letter) <= 255 and substr(letter, -1) <> ' '),
-  signature text check (substr(signature, -1) <> ' '),
   sent_on text check (sent_on like '____-__-__'),
   received_on text check (received_on like '____-__-__'),
   counts_from text check (counts_from like '____-__-__'),
@@ -3658,7 +3658,7 @@ CREATE TABLE IF NOT EXISTS link (
   reminders integer not null check (typeof(reminders) in ('integer', 'null')),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, enclosures text check (substr(enclosures, -1) <> ' '), enclosed_files text,
+  version integer not null, enclosures text check (substr(enclosures, -1) <> ' '), enclosed_files text, signature_id text check (length(signature_id) = 26),
   foreign key (unit_id) references unit (id),
   foreign key (matter_id) references matter (id),
   foreign key (origin_id) references matter (id),
@@ -4065,10 +4065,9 @@ CREATE TABLE IF NOT EXISTS gift_policy (
   words text not null check (substr(words, -1) <> ' '),
   state text not null check (length(state) <= 60 and substr(state, -1) <> ' '),
   declared_on text check (declared_on like '____-__-__'),
-  signature text,
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null,
+  version integer not null, signature_id text check (length(signature_id) = 26),
   foreign key (unit_id) references unit (id)
 ) strict;
 
@@ -4463,12 +4462,11 @@ CREATE TABLE IF NOT EXISTS control_report (
   addressee text check (length(addressee) <= 255 and substr(addressee, -1) <> ' '),
   content text,
   signed_on text check (signed_on like '____-__-__'),
-  signature text,
   sent_on text check (sent_on like '____-__-__'),
   letter text check (length(letter) <= 255 and substr(letter, -1) <> ' '),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, forms_sent text check (substr(forms_sent, -1) <> ' '),
+  version integer not null, forms_sent text check (substr(forms_sent, -1) <> ' '), signature_id text check (length(signature_id) = 26),
   foreign key (unit_id) references unit (id),
   constraint control_report_year unique (unit_id, fiscal_year)
 ) strict;
@@ -4487,11 +4485,10 @@ CREATE TABLE IF NOT EXISTS control_assessment (
   monitoring text check (substr(monitoring, -1) <> ' '),
   conclusion text check (substr(conclusion, -1) <> ' '),
   submitted_on text check (submitted_on like '____-__-__'),
-  signature text,
   returned_words text check (substr(returned_words, -1) <> ' '),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null,
+  version integer not null, signature_id text check (length(signature_id) = 26),
   foreign key (unit_id) references unit (id),
   foreign key (province_id) references unit (id),
   foreign key (report_id) references control_report (id),
@@ -4535,10 +4532,9 @@ CREATE TABLE IF NOT EXISTS control_review (
   risks_seen text check (substr(risks_seen, -1) <> ' '),
   observations text check (substr(observations, -1) <> ' '),
   signed_on text check (signed_on like '____-__-__'),
-  signature text,
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null,
+  version integer not null, signature_id text check (length(signature_id) = 26),
   foreign key (unit_id) references unit (id),
   foreign key (report_id) references control_report (id),
   constraint control_review_report unique (report_id)
@@ -4551,13 +4547,12 @@ CREATE TABLE IF NOT EXISTS risk_plan (
   state text not null check (length(state) <= 60 and substr(state, -1) <> ' '),
   approved_on text check (approved_on like '____-__-__'),
   signed_on text check (signed_on like '____-__-__'),
-  signature text,
   content text,
   reported_on text check (reported_on like '____-__-__'),
   figures text,
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null,
+  version integer not null, signature_id text check (length(signature_id) = 26),
   foreign key (unit_id) references unit (id),
   constraint risk_plan_year unique (unit_id, fiscal_year)
 ) strict;

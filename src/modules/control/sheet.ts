@@ -3,14 +3,7 @@
 
 import {type Reader, type Translate, translator} from '#core'
 import {documentCell, headingBlock, linesToBlocks} from '#services/approvals'
-import {
-  type BuiltDocument,
-  type DocumentBlock,
-  type DocumentNote,
-  readSignatureLines,
-  signerNote,
-  toBlockViews,
-} from '#services/documents'
+import {type BuiltDocument, type DocumentBlock, type DocumentNote, signerNote, toBlockViews} from '#services/documents'
 import {isBuiltInTextVerified} from '#services/settings'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {internalControlComponents} from './control.ts'
@@ -32,9 +25,9 @@ export type ControlFormPage = {form: string | null; head: string[]; to?: string;
 /**
  * The signature block of a printed form. `on` is the date of signing. An unsigned form is marked as a draft, unless
  * `isUp` is true, meaning that it has been submitted and may be signed by hand. `signature` holds the signer's name and
- * title lines as JSON. Until the form is signed, the lines in `unsigned` are printed instead.
+ * title lines. Until the form is signed, the lines in `unsigned` are printed instead.
  */
-type Signing = {signature: string | null; on: Day | null; unsigned: string[]; isUp?: boolean}
+type Signing = {signature: string[] | null; on: Day | null; unsigned: string[]; isUp?: boolean}
 
 /**
  * Builds a warning that the wording of Mukda's internal control (ปค.) forms has not been verified. It appears until the
@@ -70,7 +63,7 @@ export function buildControlDocument(
 ): BuiltDocument {
   const signed = {
     draft: on === null && !isUp,
-    signature: on && signature ? readSignatureLines(signature) : unsigned,
+    signature: on && signature ? signature : unsigned,
     date: on ? formatLongThaiDate(on) : '.'.repeat(32),
   }
   const model = {

@@ -18,8 +18,7 @@ declare module '#core' {
  */
 type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
-/** `signature` holds the lines of text that are printed under the signature, as a JSON string. */
-type Signed = {signature: string | null}
+type Signed = {signatureId: string | null}
 
 /** The texts of form ปค.4: the five components of internal control, and the conclusion. */
 export type ControlComponents = Record<

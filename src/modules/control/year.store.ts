@@ -1,6 +1,7 @@
 // Queries that find control reports and risk plans by year or unit, and in batches for the compliance rules.
 import {type Reader, type RecordBatchSelector, readBatch} from '#core'
-import {controlApprovalTypes, riskPlanSubject} from './control.ts'
+import {selectSignedSteps} from '#services/approvals'
+import {controlApprovalTypes, reportSubject, riskPlanSubject} from './control.ts'
 import type {ReportTable, RiskPlanTable} from './tables.ts'
 
 type Yearly = {controlReport: ReportTable; riskPlan: RiskPlanTable}
@@ -48,3 +49,17 @@ export async function loadFirstRiskReportDates(
     .execute()
   return new Map(rows.map(({subjectId, day}) => [subjectId, day]))
 }
+
+/** Finds the date and the signature of a record's latest approved request of one type. */
+export const findLastApproval = (db: Reader, matter: string, subjectId: string) =>
+  selectSignedSteps(db)
+    .innerJoin('decision', 'decision.id', 'step.decisionId')
+    .clearSelect()
+    .select(['doneOn as signedOn', 'step.signatureId'])
+    .where('decision.subjectId', '=', subjectId)
+    .where('decision.subject', 'in', [reportSubject, riskPlanSubject])
+    .where('decision.matter', '=', matter)
+    .where('decision.state', '=', 'approved')
+    .where('step.outcome', 'in', ['approve', 'sign'])
+    .orderBy('decision.id', 'desc')
+    .executeTakeFirst()

@@ -94,7 +94,7 @@ export async function applySignature(
     on: signedOn,
     office,
     words: text,
-    signature,
+    signatureId,
     letter: signing.letter,
   }
   if (isSuccessfulDecisionState(ended)) {

@@ -111,8 +111,8 @@ export type ApprovalResult = {
   on: Day
   office: Office | null
   words: string | null
-  /** The signature block of the last person who signed the request, one string per printed line. */
-  signature?: string[]
+  /** The signature of the last person who signed the request. It is missing if the request was recalled. */
+  signatureId?: string | null
   /**
    * The document's number in the correspondence register, if the user entered it while recording a signature made on
    * paper.
@@ -319,7 +319,7 @@ export type ApprovalKind = {
    */
   reopen?(tx: Tx, subjectId: string): Promise<void>
   /**
-   * Follows a corrected signer of an approved request. Implement this if `ended` checks or stores the signer, or if the
+   * Follows a corrected signer of an approved request. Implement this if `ended` checks or copies the signer, or if the
    * signature is archived in a document other than `printed`.
    * @throws Refusal if `ended` would have refused this signer
    */

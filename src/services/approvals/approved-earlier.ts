@@ -133,7 +133,7 @@ export async function recordPriorPaperApproval(
     if (!isLast) continue
     await compareWithPrintedStep(tx, step, decision.subjectId, signature)
     const state = endings[outcome]
-    const ended = {decisionId: decision.id, state, on, office: step.office, words: null, signature}
+    const ended = {decisionId: decision.id, state, on, office: step.office, words: null, signatureId}
     await supersedeEarlierRequests(tx, decision)
     await kind.ended(tx, decision.subjectId, ended, deps)
     if (kind.printed) await archiveIssuedDocument(tx, deps, kind.printed, decision.subjectId, {on})

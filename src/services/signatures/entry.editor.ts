@@ -7,7 +7,7 @@ import {saveCorrection} from './correction.actions.ts'
 import {markPaperEntryWithdrawn, removeScans, storeRecordScans} from './signature.actions.ts'
 import {commonPaperRecordFields} from './signature.fields.ts'
 import {signatureById} from './signature.store.ts'
-import {loadPaperEntryLabel, loadSignatureHandler, parseScanIds} from './signature.ts'
+import {findSignatureHandler, loadPaperEntryLabel, loadSignatureHandler, parseScanIds} from './signature.ts'
 import type {SignatureEditor} from './signature-editor.ts'
 import {signerField} from './signer/signer.field.ts'
 import type {DatedSignature} from './tables.ts'
@@ -20,7 +20,7 @@ import {pickBlock} from './verification.actions.ts'
  */
 export async function loadSignatureEditor(deps: Deps, caller: Caller, id: string): Promise<SignatureEditor> {
   const signature = orNotFound(await signatureById(deps.db, id))
-  const handler = await loadSignatureHandler(deps.modules, signature.act)
+  const handler = orNotFound(await findSignatureHandler(deps.modules, signature.act))
   return handler.loadEditor?.(deps, caller, signature) ?? loadEntryEditor(deps, caller, signature as DatedSignature)
 }
 

@@ -12,6 +12,7 @@ export {assertNoPendingComparison, getFormEntryDate} from './comparison/comparis
 export {comparisonPanels} from './comparison/comparison.page.ts'
 export {selectPaperComparisons} from './comparison/comparison.store.ts'
 export {replaceScanIds, saveCorrection} from './correction.actions.ts'
+export {loadSignatureLines, signRecordOnScreen} from './record-signature.ts'
 export {
   assertActionDateNotInFuture,
   recordSignature,

@@ -11,7 +11,7 @@ declare module '#core' {
 
 /**
  * How a signature reached Mukda.
- * - `screen`: a step of an approval request was signed on the page.
+ * - `screen`: a record, or a step of an approval request, was signed on the page.
  * - `paper`: it was copied from paper, and its record or request shows it.
  * - `entry`: its record was entered from the signed paper. A panel on the record's page shows it.
  * - `original`: it is on a document that Mukda printed and archived.

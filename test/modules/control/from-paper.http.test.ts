@@ -161,6 +161,19 @@ onceOf(test)(
     t.like(await stored('controlReport'), signed)
     t.like(await stored('controlReview'), {state: 'signed'})
     t.deepEqual(found().unread, [])
+
+    // An amendment that began in an earlier release saved the signature's lines.
+    await amend()
+    const {content} = await deps.db.selectFrom('controlReport').select('content').executeTakeFirstOrThrow()
+    const former = JSON.parse(content ?? '')
+    former.amends.before.report.signature = '["(นายเดิม ลงนาม)"]'
+    await deps.db
+      .updateTable('controlReport')
+      .set({content: JSON.stringify(former)})
+      .execute()
+    t.is(await drop(), 303)
+    t.truthy(signed.signatureId)
+    t.like(await stored('controlReport'), signed)
     await amend()
     const touchAgencies = (by: number) =>
       deps.db

@@ -26,7 +26,7 @@ test('a risk report that was signed on paper can be corrected, and withdrawing i
   const stored = () =>
     deps.db
       .selectFrom('riskPlan')
-      .select(['state', 'signedOn', 'signature', 'reportedOn', 'figures'])
+      .select(['state', 'signedOn', 'signatureId', 'reportedOn', 'figures'])
       .executeTakeFirst()
   await send(`${plan}/risks/new`, plannedRiskInput)
   await sign(plan, '2026-10-05')

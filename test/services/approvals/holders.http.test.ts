@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Office} from '#core'
-import {listSigners} from '#services/signatures'
+import {listSigners, loadSignatureLines} from '#services/signatures'
 import {loadLastSignatureLines, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {extractErrorFields, sampleScanUpload, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 import {findStepWithdrawalPath, signatureScan, submitSignatureForm} from '../../support/services/signatures.ts'
@@ -51,7 +51,10 @@ test('a request waits for an approver who has no account, and several paper sign
   )
   t.is((await office.record(paper, {...trip, 'signedOn-4': '12/1/2570'})).status, 303)
   t.like(office.bought.ended.at(-1), {state: 'approved', on: '2027-01-12'})
-  t.deepEqual(office.bought.ended.at(-1)?.signature, ['(นายวิชัย ใจดี)', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
+  t.deepEqual(await loadSignatureLines(office.deps.db, office.bought.ended.at(-1)?.signatureId ?? null), [
+    '(นายวิชัย ใจดี)',
+    'ผู้ว่าราชการจังหวัดมุกดาหาร',
+  ])
   t.is((await readApprovalPage(clerk, paper)).files.length, 1)
 })
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {decisionPath, listDecisionSteps} from '#services/approvals'
 import {currentStep, listStepOutcomes} from '#services/approvals/decision.ts'
-import {listAuthorisedSigners} from '#services/approvals/signing-authority.ts'
+import {listStepSigners} from '#services/approvals/request-signer.ts'
 import {serve} from '../../support/app.ts'
 import {prefilledValues} from '../../support/modules/personnel/official-form.ts'
 import {signedInClient} from '../../support/people.ts'
@@ -19,8 +19,8 @@ for (const format of listFormatsBeforeMigration('0208'))
       let step = currentStep(await listDecisionSteps(db, id))
       t.truthy(step, matter)
       while (step) {
-        const signers = await listAuthorisedSigners(deps, db, step, deps.clock.today())
-        const holder = signers.find(({capacity}) => capacity === 'holder')
+        const signers = await listStepSigners(deps, db, step, deps.clock.today())
+        const holder = signers.find(({capacity, onScreen}) => capacity === 'holder' && onScreen)
         const account = db.selectFrom('account').where('id', '=', holder?.accountId ?? '')
         const {accountName} = await account.select('accountName').executeTakeFirstOrThrow()
         const signer = await signedInClient(deps, nobody, accountName)

@@ -21,7 +21,10 @@ const untold: Reasons = {
     'officialPosting.* officialSalary.* officialStatus.* officialCircumstancePast.* positionState.* matterStanding.*',
   'is emptied when a matter goes to HR, and would tell what it was about':
     'matter.topic matter.district matter.subdistrict matter.spot matter.petitionerKind matter.replyWay',
-  'is told as the number of the letter, or by the event of its signature': 'link.year link.number link.signature',
+  'is told as the number of the letter, or by the event of its signature': 'link.year link.number link.signatureId',
+  'points to a signature, which has its own event or is told as its lines':
+    'docketStep.signatureId giftPolicy.signatureId controlReport.signatureId controlAssessment.signatureId ' +
+    'controlReview.signatureId riskPlan.signatureId',
   'follows from what is told of a matter': 'outsideNumber.keyedVersion telling.stands',
   'follows from other records':
     'auditable.assessors riskAssessment.things riskAssessment.assessed riskAssessment.frozenAt ' +

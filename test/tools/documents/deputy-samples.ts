@@ -91,23 +91,9 @@ function correctSigner({html}: DocumentSample, lines: string[]): string {
     : replaceDocumentInPageHtml(html, serialiseDocumentHtml(replaceSignatureInSheet(main, from, to)))
 }
 
-const tablesWithSignature = ['docketStep', 'link', 'giftPolicy', 'controlReport', 'riskPlan'] as const
-
 /** Replaces every stored signature for the governor with the deputy's, and returns a function that restores them. */
 async function storeDeputySignature({db}: Deps, lines: string[]) {
   const restores: (() => Promise<unknown>)[] = []
-  for (const table of tablesWithSignature)
-    for (const {id, signature} of await db
-      .selectFrom(table)
-      .select(['id', 'signature'])
-      .where('signature', 'is not', null)
-      .execute()) {
-      const position = readSignatureLines(signature ?? '[]').find(isGovernorPosition)
-      if (!position) continue
-      const store = (signature: string | null) => db.updateTable(table).set({signature}).where('id', '=', id).execute()
-      await store(JSON.stringify([...lines, position]))
-      restores.push(() => store(signature))
-    }
   for (const row of await db
     .selectFrom('signature')
     .select(['id', 'lines', 'signer'])

@@ -9,6 +9,8 @@ import {
   recordSignature,
   type ScannedPaper,
   type SignatureHandler,
+  signRecordOnScreen,
+  updateSignature,
 } from '#services/signatures'
 import {isSameName} from '#thai'
 import {isActingHeadMandate} from '../abilities.ts'
@@ -123,8 +125,11 @@ export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: 
   const mandate = tx.actor.mandates.find(
     (each) => isActingHeadMandate(each) && each.agencyIds.includes(assessment.unitId),
   )
-  const signature = JSON.stringify(buildSignatureBlockLines(tx.actor.name, 'unit-head', mandate ?? null, names))
-  await assessments.change(tx, assessment, {state: 'submitted', submittedOn: tx.today, signature}, 'submitted')
+  const lines = buildSignatureBlockLines(tx.actor.name, 'unit-head', mandate ?? null, names)
+  const target = {subject: assessmentSubject, subjectId: id, unitId: assessment.unitId}
+  const signatureId = await signRecordOnScreen(tx, target, {doneOn: tx.today, lines, mandate})
+  const submitted = {state: 'submitted', submittedOn: tx.today, signatureId} as const
+  await assessments.change(tx, assessment, submitted, 'submitted', {after: {signature: lines}})
   await archiveIssuedDocument(tx, deps, controlAssessmentTemplate, id, {on: tx.today, reason: assessment.returnedWords})
   await resetReportToCollecting(tx, report)
 }
@@ -133,7 +138,7 @@ export async function returnAssessment(tx: Tx, id: string, returnedText: string,
   const {report, assessment} = await lockForUpdate(tx, id, 'return')
   if (assessment.state !== 'submitted') throw conflict('control.problem.notSubmitted')
   assertVersionUnchanged(assessment, version)
-  const undone = {state: 'returned', submittedOn: null, signature: null, returnedWords: returnedText} as const
+  const undone = {state: 'returned', submittedOn: null, signatureId: null, returnedWords: returnedText} as const
   await assessments.change(tx, assessment, undone, 'returned')
   await resetReportToCollecting(tx, report)
 }
@@ -142,14 +147,20 @@ async function submitFromPaper(
   tx: Tx,
   deps: Deps,
   assessment: AssessmentTable,
-  {doneOn, signer}: PaperDocumentDetails,
+  {doneOn, signer, signatureId}: PaperDocumentDetails & {signatureId: string},
   verb: string,
 ) {
   const names = await loadOfficeNames(deps, tx.db, assessment.unitId)
   const {signers} = await loadAgencyHeadSigning(deps, tx.db, assessment.unitId, doneOn)
   const acting = signers.find(({name, capacity}) => capacity !== 'holder' && isSameName(name ?? '', signer ?? ''))
-  const signature = JSON.stringify(acting?.lines ?? buildSignatureBlockLines(signer ?? '', 'unit-head', null, names))
-  await assessments.change(tx, assessment, {state: 'submitted', submittedOn: doneOn, signature}, verb)
+  const lines = acting?.lines ?? buildSignatureBlockLines(signer ?? '', 'unit-head', null, names)
+  const block = {
+    capacity: acting?.capacity ?? 'holder',
+    mandateId: acting?.mandate?.id ?? null,
+    lines: JSON.stringify(lines),
+  }
+  await updateSignature(tx.db, {id: signatureId}, {...block, signer, doneOn})
+  await assessments.change(tx, assessment, {state: 'submitted', submittedOn: doneOn, signatureId}, verb)
   await archiveIssuedDocument(tx, deps, controlAssessmentTemplate, assessment.id, {
     on: doneOn,
     reason: assessment.returnedWords,
@@ -174,8 +185,14 @@ export async function recordAssessmentFromPaper(
   assertVersionUnchanged(assessment, version)
   if ((await listAssessmentRows(tx.db, id)).some(({evaluation}) => evaluation === null))
     throw conflict('control.problem.copiedRows')
-  await recordSignature(tx, deps, 'control-assessment-sent', {subjectId: id, unitId: assessment.unitId}, letter)
-  await submitFromPaper(tx, deps, assessment, letter, 'submitted')
+  const signed = await recordSignature(
+    tx,
+    deps,
+    'control-assessment-sent',
+    {subjectId: id, unitId: assessment.unitId},
+    letter,
+  )
+  await submitFromPaper(tx, deps, assessment, signed, 'submitted')
   await resetReportToCollecting(tx, report)
 }
 
@@ -201,12 +218,14 @@ export const assessmentSubmissionOnPaperHandler: SignatureHandler = {
   async correct(tx, entry, facts, deps) {
     const assessment = await assessments.locked(tx, entry.subjectId, null)
     assertSubmissionCurrent(assessment, entry)
-    await submitFromPaper(tx, deps, assessment, facts, 'changed')
+    await submitFromPaper(tx, deps, assessment, {...facts, signatureId: entry.id}, 'changed')
   },
   async withdraw(tx, entry, reason) {
     const {report, assessment} = await lockForUpdate(tx, entry.subjectId, 'transcribe')
     assertSubmissionCurrent(assessment, entry)
-    await assessments.change(tx, assessment, {state: 'draft', submittedOn: null, signature: null}, 'changed', {reason})
+    await assessments.change(tx, assessment, {state: 'draft', submittedOn: null, signatureId: null}, 'changed', {
+      reason,
+    })
     await resetReportToCollecting(tx, report)
   },
   async follows(db, {subjectId}, t) {

@@ -8,6 +8,7 @@ import {
   pickDocumentSigner,
   unarchivedDocumentsQuery,
 } from '#services/documents'
+import {loadSignatureLines} from '#services/signatures'
 import type {Day} from '#thai'
 import type {Ctx} from '#web'
 import {assessmentPath} from '../control.ts'
@@ -42,7 +43,8 @@ export const controlAssessmentTemplate: DocumentTemplate = {
   async draw(deps, db, id) {
     const it = await assessmentById(db, id)
     if (!it) return null
-    const {agency, fiscalYear, signature, submittedOn: on} = it
+    const {agency, fiscalYear, submittedOn: on} = it
+    const signature = await loadSignatureLines(db, it.signatureId)
     const address = {kind: controlAssessmentTemplate.name, subjectId: id}
     const signing = await loadAgencyHeadSigning(deps, db, it.unitId, on)
     const unsigned = (await pickDocumentSigner(db, address, signing)).lines

@@ -21,8 +21,7 @@ export const assessments = entity('controlAssessment', {
       found.map(({id, agency, fiscalYear}) => [id, translator(lang)('control.name.assessment', {agency, fiscalYear})]),
     )
   },
-  lists: ['signature'],
-  unlogged: ['reportId'],
+  unlogged: ['reportId', 'signatureId'],
   page: {label: 'control.assessment', messages: 'control', href: assessmentPath},
 })
 

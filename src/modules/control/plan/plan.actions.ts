@@ -20,10 +20,10 @@ import {type DatedSignature, recordSignature, type SignatureHandler} from '#serv
 import {addMonths, type Day, fiscalYearStart} from '#thai'
 import type {Input} from '#web'
 import {controlApprovalTypes, maxControlRows, riskPlanPath, riskPlanSubject} from '../control.ts'
-import {buildCorrectedSignatureColumns, type ControlPaperApproval} from '../from-paper.ts'
+import type {ControlPaperApproval} from '../from-paper.ts'
 import type {RiskPlanTable} from '../tables.ts'
-import {findYearlyRecord} from '../year.store.ts'
-import {findLastPlanApproval, listPlannedRisks, planById, plannedRisks, riskPlans} from './plan.store.ts'
+import {findLastApproval, findYearlyRecord} from '../year.store.ts'
+import {listPlannedRisks, planById, plannedRisks, riskPlans} from './plan.store.ts'
 import {hasPlanYearBegun, type RiskInput, type riskResultFields, unapprovedPlanColumns} from './plan.ts'
 
 /**
@@ -206,7 +206,7 @@ export const riskPlanApprovalOnPaperHandler: SignatureHandler = {
   },
   async correct(tx, entry, facts, deps) {
     const plan = await lockUnreportedPlan(tx, entry)
-    await riskPlans.change(tx, plan, {...buildCorrectedSignatureColumns(plan, facts), approvedOn: facts.doneOn})
+    await riskPlans.change(tx, plan, {signedOn: facts.doneOn, signatureId: entry.id, approvedOn: facts.doneOn})
     await correctPriorPaperApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
@@ -256,13 +256,13 @@ export const riskResultsOnPaperHandler: SignatureHandler = {
   async correct(tx, entry, facts, deps) {
     const plan = await lockAsSigned(tx, entry)
     assertReportable(plan, facts.doneOn)
-    await riskPlans.change(tx, plan, {...buildCorrectedSignatureColumns(plan, facts), reportedOn: facts.doneOn})
+    await riskPlans.change(tx, plan, {signedOn: facts.doneOn, signatureId: entry.id, reportedOn: facts.doneOn})
     await correctPriorPaperApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
     const plan = await lockAsSigned(tx, entry)
     await withdrawPriorPaperApproval(tx, entry, reason)
-    const approval = await findLastPlanApproval(tx.db, plan.id)
+    const approval = await findLastApproval(tx.db, controlApprovalTypes.plan, plan.id)
     await riskPlans.change(tx, plan, {...approval, reportedOn: null, figures: null}, 'changed', {reason})
   },
 }

@@ -18,7 +18,7 @@ import {
 } from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import type {YearlyReportGenerator} from '#services/live-pages'
-import {listPaperEntries} from '#services/signatures'
+import {listPaperEntries, loadSignatureLines} from '#services/signatures'
 import {controlApprovalTypes, governorApprovalRoutes, riskPlanPath, riskPlanSubject} from '../control.ts'
 import {
   buildControlDocument,
@@ -155,7 +155,8 @@ const sheet = (which: PlanDocumentKind): DocumentTemplate => ({
     const on = hasUnsignedPlanChanges(which, plan, risks) ? null : plan.signedOn
     const toSign = {matter: controlApprovalTypes[which], subjectId: id, unitId: plan.unitId, day: on}
     const {lines} = await findExpectedSigner(deps, db, toSign)
-    const signing = {signature: plan.signature, on, unsigned: lines, isUp: isPlanDocumentAwaitingApproval(which, plan)}
+    const signature = await loadSignatureLines(db, plan.signatureId)
+    const signing = {signature, on, unsigned: lines, isUp: isPlanDocumentAwaitingApproval(which, plan)}
     return buildControlDocument(title, riskPlanPath(id), [leaf], signing)
   },
   unkept: unarchivedDocumentsQuery(controlApprovalTypes[which], 'riskPlan', forms[which].day),
@@ -245,21 +246,14 @@ const approvalKind = (which: PlanDocumentKind): ApprovalKind => ({
     }
     return {unitId: plan.unitId, unitName, title, amount: null, ...body, facts, names: usedNames, ...asks}
   },
-  async ended(tx, id, {state, on, signature = []}) {
+  async ended(tx, id, {state, on, signatureId = null}) {
     const plan = await riskPlans.locked(tx, id, null)
     if (state !== 'approved' && state !== 'noted')
       return riskPlans.change(tx, plan, {state: which === 'plan' ? 'draft' : 'approved'}, 'came-back')
     const snapshot = JSON.stringify(await listPlannedRisks(tx.db, id))
     const own =
       which === 'plan' ? {approvedOn: plan.approvedOn ?? on, content: snapshot} : {reportedOn: on, figures: snapshot}
-    const signed = {signedOn: on, signature: JSON.stringify(signature)}
-    await riskPlans.change(tx, plan, {state: 'approved', ...signed, ...own}, state)
-  },
-  async correctSigner(tx, id, {on, from, to}) {
-    const plan = await riskPlans.locked(tx, id, null)
-    // The plan and the report on its results share this column, which holds the later of their signatures.
-    if (plan.signedOn === on && plan.signature === JSON.stringify(from.lines))
-      await riskPlans.update(tx, plan, {signature: JSON.stringify(to.lines)})
+    await riskPlans.change(tx, plan, {state: 'approved', signedOn: on, signatureId, ...own}, state)
   },
   ...(which === 'plan' && {reopen: reopenPlan}),
 })

@@ -53,7 +53,7 @@ export const sortRisksByScore = (risks: readonly RiskTable[]): RiskTable[] =>
 export const parseRiskSnapshot = (json: string | null): RiskTable[] => readRiskSnapshotJson(json ?? '[]')
 
 /** The column values of a plan that has never been approved. */
-export const unapprovedPlanColumns = {approvedOn: null, signedOn: null, signature: null, content: null}
+export const unapprovedPlanColumns = {approvedOn: null, signedOn: null, signatureId: null, content: null}
 
 export const readRiskSnapshotJson = createImmutableJsonReader<
   AssertSchemaAccepts<typeof riskSnapshotSchema, RiskTable[]>

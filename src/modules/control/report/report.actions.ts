@@ -16,6 +16,7 @@ import type {Input} from '#web'
 import {assessments, listAssessmentRowsOfReport, listReportAssessments} from '../assessment/assessment.store.ts'
 import {controlApprovalTypes, mapControlComponents, reportSubject} from '../control.ts'
 import type {AssessmentTable, ReportTable} from '../tables.ts'
+import {findLastApproval} from '../year.store.ts'
 import {fingerprintAssessments} from './quoted-texts.ts'
 import {controlReports, controlReviews, findControlReview} from './report.store.ts'
 import {
@@ -211,7 +212,7 @@ export async function amendReport(tx: Tx, id: string, reason: string, version: n
   const report = await controlReports.lockForUpdate(tx, id, 'edit', version)
   if (!(await isReportAmendable(tx.db, report))) throw conflict('control.problem.notAmendable')
   const merged = parseMergedReport(report)
-  const {state, addressee, signedOn, signature, sentOn, letter} = report
+  const {state, addressee, signedOn, sentOn, letter} = report
   // Saves the signed content so that it can be restored if this amendment is dropped. Any such backup from an earlier
   // amendment is removed first, so that backups do not nest.
   const signed = JSON.stringify({...merged, amends: merged?.amends && {...merged.amends, before: undefined}})
@@ -221,7 +222,6 @@ export async function amendReport(tx: Tx, id: string, reason: string, version: n
       state,
       addressee,
       signedOn,
-      signature,
       sentOn,
       letter,
       content: signed,
@@ -235,7 +235,7 @@ export async function amendReport(tx: Tx, id: string, reason: string, version: n
     sentOn: getReportFirstSentDate(report),
     before,
   }
-  const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null}
+  const unsigned = {signedOn: null, signatureId: null, sentOn: null, letter: null}
   const content = JSON.stringify({...merged, amends})
   await controlReports.change(tx, report, {...unsigned, content, state: 'reviewed'}, 'revised', {reason})
 }
@@ -266,6 +266,9 @@ export const controlReportAmendmentWithdrawal = controlReports.withdrawal({
       throw conflict('control.problem.amendedByOthers')
     if (isVoid) await controlReviews.change(tx, review, {state: 'signed'}, 'restored', {reason})
     await withdrawReturnedRequest(tx, reportSubject, report.id)
-    await controlReports.change(tx, report, before.report, 'revision-dropped', {reason})
+    // Earlier releases saved the signature's lines with the report's other columns.
+    const {signature: _, ...saved} = before.report
+    const {signatureId = null} = (await findLastApproval(tx.db, controlApprovalTypes.certificate, report.id)) ?? {}
+    await controlReports.change(tx, report, {...saved, signatureId}, 'revision-dropped', {reason})
   },
 })

@@ -21,7 +21,7 @@ import {
   replaceArchivedSignature,
   unarchivedDocumentsQuery,
 } from '#services/documents'
-import {formatSignerNameLine, listPaperEntries} from '#services/signatures'
+import {formatSignerNameLine, listPaperEntries, loadSignatureLines} from '#services/signatures'
 import {fiscalYearEnd} from '#thai'
 import {controlApprovalTypes, governorApprovalRoutes, reportPath, reportSubject} from '../control.ts'
 import {
@@ -152,7 +152,8 @@ const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
     const report = await reportById(db, id)
     const merged = report && parseMergedReport(report)
     if (!report || !merged) return null
-    const {unitId, signature, signedOn: on} = report
+    const {unitId, signedOn: on} = report
+    const signature = await loadSignatureLines(db, report.signatureId)
     const toSign = {matter: controlApprovalTypes.certificate, subjectId: id, unitId, day: on}
     const {lines} = await findExpectedSigner(deps, db, toSign)
     const signing = {signature, on, unsigned: lines, isUp: report.state === 'proposed'}
@@ -173,7 +174,7 @@ const reviewSheet: DocumentTemplate = {
     const merged = report && parseMergedReport(report)
     if (!report || !merged || !review) return null
     const signing = {
-      signature: review.signature,
+      signature: await loadSignatureLines(db, review.signatureId),
       on: review.signedOn,
       unsigned: [formatSignerNameLine(), chiefAuditorTitle],
     }
@@ -250,21 +251,14 @@ export const controlCertificateApprovalKind: ApprovalKind = {
       }),
     }
   },
-  async ended(tx, id, {state, on, signature = []}, deps) {
+  async ended(tx, id, {state, on, signatureId = null}, deps) {
     const report = await controlReports.locked(tx, id, null)
     if (state !== 'approved') return controlReports.change(tx, report, {state: 'reviewed'}, 'came-back')
-    await controlReports.change(
-      tx,
-      report,
-      {state: 'signed', signedOn: on, signature: JSON.stringify(signature)},
-      'signed',
-    )
+    await controlReports.change(tx, report, {state: 'signed', signedOn: on, signatureId}, 'signed')
     for (const form of [1, 4, 5] as const)
       await archiveIssuedDocument(tx, deps, controlReportPrintTemplates[form], id, {on})
   },
   async correctSigner(tx, subjectId, correction) {
-    const report = await controlReports.locked(tx, subjectId, null)
-    if (report.signature) await controlReports.update(tx, report, {signature: JSON.stringify(correction.to.lines)})
     for (const form of [1, 4, 5] as const)
       await replaceArchivedSignature(tx, {kind: controlReportPrintTemplates[form].name, subjectId}, correction)
   },
@@ -281,6 +275,6 @@ export const controlCertificateApprovalKind: ApprovalKind = {
       (report.state !== 'reviewed' && report.state !== 'signed')
     )
       throw conflict('decision.problem.tookEffect')
-    await controlReports.change(tx, report, {state: 'proposed', signedOn: null, signature: null}, 'proposed')
+    await controlReports.change(tx, report, {state: 'proposed', signedOn: null, signatureId: null}, 'proposed')
   },
 }

@@ -5,9 +5,9 @@ export const controlReports = entity('controlReport', {
   subject: reportSubject,
   event: 'control.report',
   name: buildNameLookup('controlReport', ({fiscalYear}) => translator('th')('control.name.report', {fiscalYear})),
-  lists: ['signature', 'formsSent'],
+  lists: ['formsSent'],
   as: {dueOn: 'agenciesDueOn'},
-  unlogged: ['content'],
+  unlogged: ['content', 'signatureId'],
   page: {label: 'control.report', messages: 'control', href: reportPath},
 })
 
@@ -19,8 +19,7 @@ export const controlReviews = entity('controlReview', {
   subject: reviewSubject,
   event: 'control.review',
   name: null,
-  lists: ['signature'],
-  unlogged: ['reportId'],
+  unlogged: ['reportId', 'signatureId'],
   page: {label: 'control.review', messages: 'control'},
 })
 

@@ -56,7 +56,7 @@ export const parseMergedReportJson = createImmutableJsonReader<
  * is dropped. `agencies` and `review` are the versions of the assessments and of the auditors' review, to detect
  * whether those have changed since.
  */
-type BeforeAmendment = {report: Partial<ReportTable>; agencies: string; review: number}
+type BeforeAmendment = {report: Partial<ReportTable> & {signature?: string | null}; agencies: string; review: number}
 
 const verdicts = ['adequate', 'inadequate'] as const
 /**

@@ -2,6 +2,7 @@
 import {type Action, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
+import {signRecordOnScreen} from '#services/signatures'
 import type {Day} from '#thai'
 import {listReportAssessments} from '../assessment/assessment.store.ts'
 import {reviewSubject} from '../control.ts'
@@ -29,7 +30,7 @@ export async function saveControlReviewDraft(tx: Tx, id: string, input: ReviewIn
   const {report, review} = await lockForUpdate(tx, id, 'write')
   if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (review && !hasChangedFields(review, input)) return
-  const draft = {...input, state: 'draft', signedOn: null, signature: null} as const
+  const draft = {...input, state: 'draft', signedOn: null, signatureId: null} as const
   await controlReviews.put(tx, review, {...draft, reportId: id, unitId: report.unitId}, 'written')
   if (report.state === 'reviewed') await controlReports.change(tx, report, {state: 'merged'}, 'review-withdrawn')
 }
@@ -55,8 +56,12 @@ export async function signReview(tx: Tx, deps: Deps, id: string, version: number
   if ((report.state !== 'merged' && !isRedated) || !review) throw conflict('control.problem.nothingToSign')
   if (statedDay) await assertReviewDay(tx, report, statedDay)
   const signedOn = statedDay ?? tx.today
-  const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditorTitle])
-  await controlReviews.change(tx, review, {state: 'signed', signedOn, signature}, 'signed')
+  const lines = [`(${tx.actor.name})`, chiefAuditorTitle]
+  const target = {subject: reviewSubject, subjectId: review.id, unitId: review.unitId}
+  const signatureId = await signRecordOnScreen(tx, target, {doneOn: signedOn, lines})
+  await controlReviews.change(tx, review, {state: 'signed', signedOn, signatureId}, 'signed', {
+    after: {signature: lines},
+  })
   await controlReports.change(tx, report, {state: 'reviewed'}, 'reviewed')
   await archiveIssuedDocument(tx, deps, controlReportPrintTemplates[6], id, {on: signedOn})
 }

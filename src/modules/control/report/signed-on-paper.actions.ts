@@ -12,7 +12,7 @@ import {archiveIssuedDocument} from '#services/documents'
 import {recordSignature, type SignatureHandler} from '#services/signatures'
 import {type Day, fiscalYearEnd} from '#thai'
 import {controlApprovalTypes, reportSubject} from '../control.ts'
-import {buildCorrectedSignatureColumns, type ControlPaperApproval} from '../from-paper.ts'
+import type {ControlPaperApproval} from '../from-paper.ts'
 import type {ReportTable} from '../tables.ts'
 import {lockOpenReport, resetReportToCollecting} from './report.actions.ts'
 import {controlReportPrintTemplates} from './report.paper.ts'
@@ -75,7 +75,7 @@ export const controlReportOnPaperHandler: SignatureHandler = {
     const {doneOn: on} = facts
     assertSignable(report, on)
     if (report.sentOn && report.sentOn < on) throw invalidField('doneOn', 'control.problem.afterSending')
-    await controlReports.change(tx, report, buildCorrectedSignatureColumns(report, facts))
+    await controlReports.change(tx, report, {signedOn: on, signatureId: entry.id})
     await correctPriorPaperApproval(tx, deps, entry, facts)
     for (const form of [1, 4, 5] as const)
       await archiveIssuedDocument(tx, deps, controlReportPrintTemplates[form], report.id, {on, isSamePaper: true})
@@ -89,7 +89,7 @@ export const controlReportOnPaperHandler: SignatureHandler = {
     // The addressee is set only when the agencies' assessments are merged. A report without an addressee was therefore
     // never merged in Mukda, and has no content to keep.
     const content = report.addressee === null ? null : JSON.stringify(rest)
-    const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null, formsSent: null, content}
+    const unsigned = {signedOn: null, signatureId: null, sentOn: null, letter: null, formsSent: null, content}
     await controlReports.change(tx, report, {...unsigned, state: 'reviewed'}, 'changed', {reason})
     if (onPaper) await resetReportToCollecting(tx, await controlReports.locked(tx, report.id, null))
   },

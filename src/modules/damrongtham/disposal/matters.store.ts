@@ -48,7 +48,11 @@ async function loadMatterRows(db: Reader, ids: string[]) {
     notes: await of('matterNote').selectAll().execute(),
     visits: await of('siteVisit').selectAll().execute(),
     tellings: await of('telling').selectAll().execute(),
-    links: await links.selectAll().execute(),
+    links: await links
+      .leftJoin('signature', 'signature.id', 'link.signatureId')
+      .selectAll('link')
+      .select('signature.lines')
+      .execute(),
     entries: await db
       .selectFrom('linkEntry')
       .innerJoin('link', 'link.id', 'linkEntry.linkId')

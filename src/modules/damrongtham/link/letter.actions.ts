@@ -302,18 +302,15 @@ async function allocateLetterNumber(tx: Tx, {unitId}: ReferralTable, on: Day) {
 export async function applyReferralLetterDecision(
   tx: Tx,
   id: string,
-  {state, on, signature, letter}: ApprovalResult,
+  {state, on, signatureId = null, letter}: ApprovalResult,
   deps: Deps,
 ): Promise<void> {
   const {link} = await lockReferral(tx, id)
   if (link.state !== 'proposed') throw conflict('link.problem.overtaken')
   if (state !== 'approved') return referralEntity.change(tx, link, {state: 'returned'}, 'returned')
   const sent = buildSentReferralColumns(on, await loadReferralDeadlines(deps, tx.db))
-  const signed = {
-    ...(letter ? {letter} : await allocateLetterNumber(tx, link, on)),
-    signature: JSON.stringify(signature),
-  }
-  await referralEntity.change(tx, link, {...sent, ...signed}, 'sent')
+  const numbered = letter ? {letter} : await allocateLetterNumber(tx, link, on)
+  await referralEntity.change(tx, link, {...sent, ...numbered, signatureId}, 'sent')
   await refreshMatterState(tx, link.matterId)
   await reassignClosedAgencyReferrals(tx)
 }

@@ -11,12 +11,11 @@ import {
   fillRestrictedPassagesInModel,
   loadLastEditionModel,
   markRestrictedPassage,
-  readSignatureLines,
   redactModelPassages,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
-import {formatOfficePosition, listSigners, loadOfficeNames} from '#services/signatures'
+import {formatOfficePosition, listSigners, loadOfficeNames, loadSignatureLines} from '#services/signatures'
 import {bangkokDateTime, bangkokDay, type Day, formatDay} from '#thai'
 import {requireMatterLetterEditor} from '../letters/authorship.ts'
 import {centreDelegableDocuments} from '../letters/delegable.ts'
@@ -52,16 +51,18 @@ const longDay = (day: Day) => formatDay(day, 'th', 'long')
 /**
  * Builds the signature lines of a referral letter. The signer signs for the governor only under a recorded mandate,
  * and otherwise in their own position.
+ * @param expected the lines of the person for whom a signing copy is printed
  */
-export async function buildReferralSignatureLines(deps: Deps, db: Reader, link: ReferralTable) {
+export async function buildReferralSignatureLines(deps: Deps, db: Reader, link: ReferralTable, expected?: string[]) {
   const {unitId, matterId} = link
   const day = link.sentOn ?? deps.clock.today()
   const {office, concernsGovernor} = await resolveMatterSigner(db, matterId, day)
   const letter = {unitId, day, matterId, approvalType: referralDocumentType, ...(office && {office})}
   const {signers} = await loadCentreLetterSigning(deps, db, letter)
-  const lines = link.signature
-    ? readSignatureLines(link.signature)
-    : ((await findPendingSigner(deps, db, {matter: referralDocumentType, subjectId: link.id})) ?? signers[0]).lines
+  const lines =
+    expected ??
+    (await loadSignatureLines(db, link.signatureId)) ??
+    ((await findPendingSigner(deps, db, {matter: referralDocumentType, subjectId: link.id})) ?? signers[0]).lines
   if (!office || office === 'governor' || concernsGovernor) return {lines, lacksDelegation: false}
   const matter = [centreDelegableDocuments.matter, referralDocumentType]
   const forGovernor = (await listSigners(deps, db, {unitId, matter}, day)).filter(
@@ -134,13 +135,14 @@ async function buildLetterFrame(deps: Deps, db: Reader, link: ReferralTable, sig
   }
 }
 
-export async function drawLetter(deps: Deps, db: Reader, link: ReferralTable) {
+export async function drawLetter(deps: Deps, db: Reader, link: ReferralTable, expected?: string[]) {
   const origin = await loadReferralOriginalMatter(db, link)
   const [request] = link.state === 'returned' ? [] : await listRecordDecisions(db, referralSubject, link.id)
   const wordingId = request ? parseNamesAtSubmission(request)?.letterWording : await letterWordingId(db, link)
   const isSameDay = bangkokDay(origin.recordedAt) === origin.receivedOn
   const hour = isSameDay ? ` เวลา ${bangkokDateTime(origin.recordedAt).slice(11).replace(':', '.')} น.` : ''
-  const frame = await buildLetterFrame(deps, db, link, (await buildReferralSignatureLines(deps, db, link)).lines)
+  const {lines} = await buildReferralSignatureLines(deps, db, link, expected)
+  const frame = await buildLetterFrame(deps, db, link, lines)
   const model = {
     ...frame,
     // An approval request without a `draftCode` was submitted in an earlier Mukda release. Its letter keeps the

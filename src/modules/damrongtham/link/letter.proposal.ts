@@ -91,7 +91,7 @@ export const referralApprovalKind: ApprovalKind = {
   async toSign(db, id, signature, caller, deps) {
     const link = await referralEntity.one(db, caller.ability, id)
     if (!link || (await listMatterAccessExclusions(db, link.matterId)).length > 0) return null
-    const drawn = await drawLetter(deps, db, {...link, signature: JSON.stringify(signature)})
+    const drawn = await drawLetter(deps, db, link, signature)
     const {model} = await applyWording(db, referralDocumentType, id, drawn)
     const informant = (await hasRevealedInformant(deps, caller, link)) ? await loadInformantDetails(deps, link) : {}
     return {
@@ -126,7 +126,4 @@ export const referralApprovalKind: ApprovalKind = {
   propose: resubmitReferralLetter,
   stake: async ({db}, id) => ({concerned: await listMatterParties(db, (await referralById(db, id))?.matterId ?? '')}),
   ended: applyReferralLetterDecision,
-  async correctSigner(tx, id, {to}) {
-    await referralEntity.update(tx, await referralEntity.locked(tx, id, null), {signature: JSON.stringify(to.lines)})
-  },
 }

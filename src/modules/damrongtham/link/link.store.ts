@@ -47,7 +47,7 @@ export const referralEntity = entity('link', {
   historyReadBy: 'read',
   name: buildNameLookup('link', ({letter, agencyName}) => letter ?? agencyName),
   long: ['title', 'what', 'spot', 'enclosures'],
-  unlogged: ['originId', 'year', 'number', 'signature'],
+  unlogged: ['originId', 'year', 'number', 'signatureId'],
   say: {
     exempt: toBoolean,
     asked: toBoolean,

@@ -32,7 +32,8 @@ export const isReferralSentOrAnswered = ({state}: Pick<ReferralTable, 'state'>):
   state === 'sent' || state === 'answered'
 
 /** Whether the referral was sent on paper before the office started using Mukda, and was imported with its matter. */
-export const isImportedReferral = ({sentOn, signature}: ReferralTable): boolean => sentOn !== null && signature === null
+export const isImportedReferral = ({sentOn, signatureId}: ReferralTable): boolean =>
+  sentOn !== null && signatureId === null
 export const isReferralOverdue = ({state, dueOn}: Pick<ReferralTable, 'state' | 'dueOn'>, today: Day): boolean =>
   state === 'sent' && dueOn !== null && dueOn < today
 

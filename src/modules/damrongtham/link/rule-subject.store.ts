@@ -20,7 +20,7 @@ const selectLinksToEvaluate = (db: Reader) =>
         .whereRef('signature.subjectId', '=', 'link.id')
         .where('signature.subject', '=', referralSubject)
         .where('signature.source', '=', 'entry')
-        .where('link.signature', 'is', null)
+        .where('link.signatureId', 'is', null)
         .as('importedOn'),
     )
     .where('link.hidden', '=', 0)

@@ -60,8 +60,8 @@ export type ReferralTable = Recorded & {
   year: number | null
   number: number | null
   letter: string | null
-  /** The lines under the signature, as JSON. */
-  signature: string | null
+  /** The signature of the letter's approval. An imported referral has none. */
+  signatureId: string | null
   sentOn: Day | null
   receivedOn: Day | null
   /** The actual or deemed date of receipt, from which the agency's time limit runs. */

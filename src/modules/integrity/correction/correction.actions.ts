@@ -12,6 +12,7 @@ import {
   mistakenlyAttachedScansField,
   recordSignature,
   removeScans,
+  signatureById,
   withdrawPaperEntries,
 } from '#services/signatures'
 import {correctionReason, type RequestState, type Upload} from '#web'
@@ -25,7 +26,7 @@ import {listAllAppointedMembers} from '../inquiry/member-sync.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {getEarliestStepDate, parseStepDate} from '../step/backdating.ts'
 import {isDocketOrderStep, registerOrderNumber} from '../step/order-number.ts'
-import {docketStepDocumentTemplate, getStepPaperSigner} from '../step/paper.ts'
+import {docketStepDocumentTemplate} from '../step/paper.ts'
 import {loadStepSigningPolicy} from '../step/signer.ts'
 import {applyStepEffects} from '../step/step.actions.ts'
 import type {DocketStepContext, StepDocument, StepDraft} from '../step/step.ts'
@@ -112,7 +113,8 @@ export async function correctStep(
   const record = {subjectId: id, unitId}
   await removeScans(tx, docketStepSubject, id, correction)
   await attachUploads(tx, step.uploads, {...record, subject: docketStepSubject, sealWith: deps.keys})
-  const isSamePaper = step.onDay === row.onDay && step.letter === row.letter && step.signer === getStepPaperSigner(row)
+  const signer = (await signatureById(tx.db, row.signatureId ?? ''))?.signer ?? null
+  const isSamePaper = step.onDay === row.onDay && step.letter === row.letter && mark.signer === signer
   const power = at.fromPaper && (await loadStepSigningPolicy(buildSignerCheckContext(tx, deps), kind, at, id))
   // If the step was signed on paper, its signature may have to be recorded again. Any second person's verification and
   // any alert covered only the old content, so they must be repeated for the corrected step.
@@ -124,7 +126,8 @@ export async function correctStep(
     // signature.
     for (const scanId of scanIds) await removeFile(tx, scanId)
     await withdrawPaperEntries(tx, {subject: docketStepSubject, id}, reason)
-    await recordSignature(tx, deps, 'docket-step', record, mark, {power, fileIds: scanIds})
+    const {signatureId} = await recordSignature(tx, deps, 'docket-step', record, mark, {power, fileIds: scanIds})
+    await docketSteps.update(tx, row, {signatureId})
   } else if (step.onDay !== row.onDay) await logBackdatedActionForAuditors(tx, deps, 'docket-step', record, step.onDay)
 
   await applyStepEffects(tx, {...at, ...(await refreshDocketState(tx, docketId))}, id)

@@ -12,7 +12,7 @@ import {
 import type {Day} from '#thai'
 import {complainantSubject, decryptComplainantIdentity} from '../complainant/complainant.ts'
 import {selectAccessibleDockets, selectDocketsIncludingDestroyed} from '../docket/access.store.ts'
-import {dockets, loadDossiers} from '../docket/docket.store.ts'
+import {dockets, loadDossiers, selectStepsWithSigner} from '../docket/docket.store.ts'
 import {caseManagerRoles, docketStepSubject, docketSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
@@ -25,7 +25,7 @@ async function loadDocketRows(db: Reader, ids: string[]) {
     dockets: await db.selectFrom('docket').selectAll().select('id as docketId').where('id', 'in', ids).execute(),
     complainants: await db.selectFrom('complainant').selectAll().where('docketId', 'in', ids).execute(),
     accused: await db.selectFrom('accused').selectAll().where('docketId', 'in', ids).execute(),
-    steps: await db.selectFrom('docketStep').selectAll().where('docketId', 'in', ids).execute(),
+    steps: await selectStepsWithSigner(db).where('docketId', 'in', ids).execute(),
     bars: await db.selectFrom('docketBar').selectAll().where('docketId', 'in', ids).execute(),
     unsealings: await db.selectFrom('unsealing').selectAll().where('docketId', 'in', ids).execute(),
   }
@@ -56,7 +56,7 @@ async function emptySteps({db}: Tx, steps: readonly DocketStepTable[]): Promise<
   const emptied = {words: null, said: '[]', typed: null, decisionId: null, withdrawnReason: null, recordedByName: ''}
   for (const step of steps) {
     const details = JSON.stringify(readJson(step.details), retainedDetailKeys)
-    const left = {...emptied, details, ...(!isRetainedOrder(step) && {letter: null, paper: null, signature: null})}
+    const left = {...emptied, signatureId: null, details, ...(!isRetainedOrder(step) && {letter: null, paper: null})}
     if (step.state === 'done' || isRetainedOrder(step))
       await db.updateTable('docketStep').set(left).where('id', '=', step.id).execute()
     else await db.deleteFrom('docketStep').where('id', '=', step.id).execute()

@@ -29,7 +29,8 @@ export const docketSteps = withEvents('docketStep', {
   known: ['kind'],
   as: {kind: 'step', state: 'stepState'},
   long: ['words'],
-  say: {details: digest, said: digest, typed: digest, paper: digest, signature: digest},
+  say: {details: digest, said: digest, typed: digest, paper: digest},
+  unlogged: ['signatureId'],
 })
 
 type Source = Pick<Deps, 'db' | 'clock'>
@@ -169,9 +170,16 @@ export async function loadDossiers(db: Reader, rows: readonly DocketTable[]): Pr
 export const loadDossier = async (db: Reader, docket: DocketTable): Promise<Dossier> =>
   (await loadDossiers(db, [docket]))[0] as Dossier
 
+export const selectStepsWithSigner = (db: Reader) =>
+  db
+    .selectFrom('docketStep')
+    .leftJoin('signature', 'signature.id', 'docketStep.signatureId')
+    .selectAll('docketStep')
+    .select('signature.signer')
+
 /** Lists all step rows of a docket with their documents, including returned and withdrawn steps. */
 export const listDocketStepRows = (db: Reader, docketId: string) =>
-  db.selectFrom('docketStep').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
+  selectStepsWithSigner(db).where('docketId', '=', docketId).orderBy('docketStep.id').execute()
 
 export const docketStepById = (db: Reader, id: string) => rowById(db, 'docketStep', id)
 

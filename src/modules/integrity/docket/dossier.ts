@@ -6,7 +6,7 @@ import type {AccusedTable, DocketAccessBarTable, DocketAssignmentTable, DocketSt
 export type StepSummary = {label: string; value: string | Message | (string | Message)[]}[]
 
 export type DocketStep<K extends DocketStepName = DocketStepName> = {
-  [Kind in K]: Omit<DocketStepTable, 'kind' | 'details' | 'said' | 'typed' | 'paper' | 'signature'> & {
+  [Kind in K]: Omit<DocketStepTable, 'kind' | 'details' | 'said' | 'typed' | 'paper' | 'signatureId'> & {
     kind: Kind
     details: DocketStepDetails[Kind]
   }

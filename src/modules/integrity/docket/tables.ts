@@ -123,9 +123,13 @@ export type DocketStepTable = Recorded & {
   said: string
   /** The submitted form values as JSON, used to prefill the form if the step is returned or corrected. */
   typed: Json<Record<string, unknown>> | null
-  /** The step's `StepDocument` and its signature lines, as JSON. A step recorded from paper has only the signer. */
+  /** The step's `StepDocument` as JSON. A step recorded from paper has none. */
   paper: string | null
-  signature: string | null
+  /** The signature of the step's approval, or of the paper from which it was recorded. */
+  signatureId: string | null
   decisionId: string | null
   withdrawnReason: string | null
 }
+
+/** A step with the name of the person who signed it, if anyone did. */
+export type DocketStepWithSigner = DocketStepTable & {signer: string | null}

@@ -7,7 +7,6 @@ import {
   createApprovalSigningPolicyLoader,
   withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {readSignatureLines} from '#services/documents'
 import {attachUploads, filesOfRecord} from '#services/files'
 import {
   buildSigningPolicyForOffices,
@@ -367,13 +366,12 @@ export const giftPolicyOnPaperHandler: SignatureHandler = {
     const policy = await giftPolicies.locked(tx, entry.subjectId, null)
     const problems = validateGiftPolicyDate({...policy, ...facts}, tx.today)
     if (problems.length > 0) throw invalid(problems)
-    const signature = JSON.stringify(readSignatureLines(policy.signature ?? '[]').with(0, `(${facts.signer})`))
-    await giftPolicies.change(tx, policy, {declaredOn: facts.doneOn, signature})
+    await giftPolicies.change(tx, policy, {declaredOn: facts.doneOn, signatureId: entry.id})
     await correctPriorPaperApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
     const policy = await giftPolicies.locked(tx, entry.subjectId, null)
     await withdrawPriorPaperApproval(tx, entry, reason)
-    await giftPolicies.change(tx, policy, {state: 'draft', declaredOn: null, signature: null}, 'changed', {reason})
+    await giftPolicies.change(tx, policy, {state: 'draft', declaredOn: null, signatureId: null}, 'changed', {reason})
   },
 }

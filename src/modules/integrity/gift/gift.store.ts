@@ -88,8 +88,7 @@ export const giftPolicies = entity('giftPolicy', {
   event: 'integrity.giftPolicy',
   historyReadBy: 'inspect',
   name: buildNameLookup('giftPolicy', ({fiscalYear}) => `ปีงบประมาณ พ.ศ. ${fiscalYear}`),
-  lists: ['signature'],
-  unlogged: ['state'],
+  unlogged: ['state', 'signatureId'],
   page: {label: 'giftPolicy.one', messages: 'giftPolicy', href: noGiftPolicyPath},
 })
 

@@ -2,8 +2,8 @@
 // individual gift.
 
 import {countDeletedInYear} from '#services/disposal'
-import {readSignatureLines} from '#services/documents'
 import type {YearlyReportGenerator} from '#services/live-pages'
+import {loadSignatureLines} from '#services/signatures'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {listDeclaredGiftPolicies, listFiscalYearGifts} from './gift.store.ts'
 import {giftOutcomes, giftSubject, giverTypes} from './gift.ts'
@@ -16,12 +16,13 @@ const formatLongThaiDate = (day: string) => formatDay(day, 'th', 'long')
 export const giftPolicyLivePage: YearlyReportGenerator = async ({deps, db, provinceId, fiscalYear}) => {
   const policy = (await listDeclaredGiftPolicies(db, provinceId, fiscalYear)).at(-1)
   if (!policy?.declaredOn) return null
-  const {declaredOn: day, signature} = policy
+  const day = policy.declaredOn
+  const signature = (await loadSignatureLines(db, policy.signatureId)) ?? []
   const law = await loadGiftLaw(deps, db)
   return [
     {heading: giftPolicyTitle(fiscalYear)},
     ...splitPolicyParagraphs(policy).map((text) => ({text})),
-    {text: `ประกาศ ณ วันที่ ${formatLongThaiDate(day)} ${readSignatureLines(signature ?? '[]').join(' ')}`},
+    {text: `ประกาศ ณ วันที่ ${formatLongThaiDate(day)} ${signature.join(' ')}`},
     {
       heading: 'การรับทรัพย์สินหรือประโยชน์อื่นใดโดยธรรมจรรยา',
       text: `มาตรา 128 แห่งพระราชบัญญัติประกอบรัฐธรรมนูญว่าด้วยการป้องกันและปราบปรามการทุจริต พ.ศ. 2561 ห้ามเจ้าพนักงานของรัฐรับทรัพย์สินหรือประโยชน์อื่นใดจากผู้ใด เว้นแต่ที่ควรได้ตามกฎหมาย หรือรับโดยธรรมจรรยาตามหลักเกณฑ์ของคณะกรรมการ ป.ป.ช. และใช้บังคับต่อไปอีก ${law('yearsAfterLeaving', day)} ปีหลังพ้นจากการเป็นเจ้าพนักงานของรัฐ`,

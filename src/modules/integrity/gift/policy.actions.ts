@@ -99,23 +99,18 @@ export async function proposeGiftPolicy(
 export async function applyGiftPolicyDecision(
   tx: Tx,
   id: string,
-  {state, on, signature = []}: ApprovalResult,
+  {state, on, signatureId = null}: ApprovalResult,
 ): Promise<void> {
   const policy = await giftPolicies.locked(tx, id, null)
   if (state !== 'approved') return giftPolicies.change(tx, policy, {state: 'draft'}, 'returned')
-  await giftPolicies.change(
-    tx,
-    policy,
-    {state: 'declared', declaredOn: on, signature: JSON.stringify(signature)},
-    'declared',
-  )
+  await giftPolicies.change(tx, policy, {state: 'declared', declaredOn: on, signatureId}, 'declared')
 }
 
 export async function reopenGiftPolicy(tx: Tx, id: string): Promise<void> {
   await giftPolicies.change(
     tx,
     await giftPolicies.locked(tx, id, null),
-    {state: 'proposed', declaredOn: null, signature: null},
+    {state: 'proposed', declaredOn: null, signatureId: null},
     'proposed',
   )
 }

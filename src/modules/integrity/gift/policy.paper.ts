@@ -1,13 +1,8 @@
 // The documents of the No Gift Policy: the approval request, and the announcement that the governor signs.
 
 import {type ApprovalKind, findExpectedSigner, linesToBlocks} from '#services/approvals'
-import {
-  buildBodyFromStandardWording,
-  type DocumentAuthorGuard,
-  type DocumentTemplate,
-  readSignatureLines,
-} from '#services/documents'
-import {loadOfficeNames} from '#services/signatures'
+import {buildBodyFromStandardWording, type DocumentAuthorGuard, type DocumentTemplate} from '#services/documents'
+import {loadOfficeNames, loadSignatureLines} from '#services/signatures'
 import {formatDay} from '#thai'
 import {giftPolicies, giftPolicyById} from './gift.store.ts'
 import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, noGiftPolicyPath} from './gift.ts'
@@ -35,7 +30,7 @@ export const giftPolicyTemplate: DocumentTemplate = {
   async draw(deps, db, id) {
     const policy = await giftPolicyById(db, id)
     if (!policy) return null
-    const {declaredOn, signature, fiscalYear, unitId} = policy
+    const {declaredOn, signatureId, fiscalYear, unitId} = policy
     const names = await loadOfficeNames(deps, db, unitId)
     const model = {
       title: giftPolicyTitle(fiscalYear),
@@ -45,10 +40,10 @@ export const giftPolicyTemplate: DocumentTemplate = {
       paragraphs: splitPolicyParagraphs(policy),
       closing: /^\s*จึง(ขอ)?ประกาศ/m.test(policy.words) ? null : 'จึงประกาศให้ทราบและถือปฏิบัติโดยทั่วกัน',
       date: declaredOn && formatDay(declaredOn, 'th', 'long'),
-      signature: signature
-        ? readSignatureLines(signature)
-        : (await findExpectedSigner(deps, db, {matter: giftPolicyDocumentType, subjectId: id, unitId, day: declaredOn}))
-            .lines,
+      signature:
+        (await loadSignatureLines(db, signatureId)) ??
+        (await findExpectedSigner(deps, db, {matter: giftPolicyDocumentType, subjectId: id, unitId, day: declaredOn}))
+          .lines,
     }
     return {model, named: []}
   },
@@ -97,7 +92,4 @@ export const giftPolicyApproval: ApprovalKind = {
   printed: giftPolicyTemplate,
   ended: applyGiftPolicyDecision,
   reopen: reopenGiftPolicy,
-  async correctSigner(tx, id, {to}) {
-    await giftPolicies.update(tx, await giftPolicies.locked(tx, id, null), {signature: JSON.stringify(to.lines)})
-  },
 }

@@ -63,6 +63,5 @@ export type GiftPolicyTable = CommonColumns & {
   words: string
   state: 'draft' | 'proposed' | 'declared'
   declaredOn: Day | null
-  /** The lines under the signature, as JSON. */
-  signature: string | null
+  signatureId: string | null
 }

@@ -10,8 +10,8 @@ import {
   recordDisciplinaryOrder,
   revertDisciplinaryOrder,
 } from '#modules/personnel'
-import {readSignatureLines} from '#services/documents'
 import {formatDocumentNumber, issueRegisterNumber, orderRegisterCode} from '#services/registers'
+import {loadSignatureLines, signatureById} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
 import {civilServiceAct} from '../acts.ts'
 import {findAccusedLeavingDate} from '../branch/basis.ts'
@@ -250,7 +250,10 @@ export async function registerDisciplinaryOrder(
   const provinceId = at.docket.unitId
   const row = await docketSteps.locked(tx, id, null)
   const discipline = buildDisciplineInput(at, onDay, {kind, cut, effect})
-  const signature = readSignatureLines(row.signature ?? '[]')
+  // The form of a step from paper asks only for the signer's name, so the order states no position.
+  const signature = at.fromPaper
+    ? [`(${(await signatureById(tx.db, row.signatureId ?? ''))?.signer})`]
+    : ((await loadSignatureLines(tx.db, row.signatureId)) ?? [])
   const paperNumber = at.fromPaper ? row.letter : null
   const order =
     discipline &&

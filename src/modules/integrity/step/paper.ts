@@ -8,9 +8,9 @@ import {
   type DocumentTemplate,
   type DocumentViewAndModel,
   loadLetterFieldChanges,
-  readSignatureLines,
   toDocumentView,
 } from '#services/documents'
+import {loadSignatureLines} from '#services/signatures'
 import {formatDay} from '#thai'
 import {docketById, docketStepById, loadDossier} from '../docket/docket.store.ts'
 import {docketPath, docketStepSubject} from '../docket/docket.ts'
@@ -57,18 +57,16 @@ export type ArchivedDocument = StepDocument & {
 
 const dots = (count: number) => '.'.repeat(count)
 
-type StepSignatureData = Pick<DocketStepTable, 'signature' | 'recordedByName'> &
+type StepSignatureData = Pick<DocketStepTable, 'recordedByName'> &
   Partial<DocketStepTable> & {
+    /** The lines under the step's signature, or null if it has none. */
+    signature: string[] | null
     /** The lines of the person who is expected to sign a step that needs approval. */
     expected?: string[] | undefined
   }
 type Signer = {above: string; lines: string[]}
 
-const isDraft = ({state}: StepSignatureData) => state === 'proposed' || state === 'returned'
-
-/** Returns the signer's name for a step recorded from paper, or null for any other step. */
-export const getStepPaperSigner = ({signature, decisionId}: DocketStepTable): string | null =>
-  signature !== null && decisionId === null ? (readSignatureLines(signature)[0]?.slice(1, -1) ?? null) : null
+const isDraft = ({state}: Partial<DocketStepTable>) => state === 'proposed' || state === 'returned'
 
 /**
  * Matches the Thai titles of the governor, a deputy governor and the Chief of the Provincial Office. These officials
@@ -83,8 +81,7 @@ export const addProvinceToAddressee = (to: string, office: string): string =>
 /** Arranges a document's signature blocks in rows. Committee members sign two to a row. */
 function buildSignatureRows(step: StepSignatureData, {form, to = '', signers = [], proposer}: ArchivedDocument) {
   const isSubmitted = step.signature !== null || isDraft(step)
-  const lines =
-    step.signature === null ? (step.expected ?? [signerNamePlaceholder]) : readSignatureLines(step.signature)
+  const lines = step.signature ?? step.expected ?? [signerNamePlaceholder]
   const alone = (above: string, lines: string[]) => ({beside: false, signers: [{above, lines}]})
   const above = form === 'letter' ? 'ขอแสดงความนับถือ' : ''
   const named: Signer[] = signers.map((lines) => ({above, lines}))
@@ -152,8 +149,9 @@ async function draw(deps: Deps, db: Reader, stepId: string) {
   const expected = isDraft(step)
     ? await findExpectedStepSigner(deps, db, await loadDossier(db, docket), stepId)
     : undefined
+  const signature = await loadSignatureLines(db, step.signatureId)
   const model = {
-    ...buildSheetModel(docket, {...document, signers}, {...step, expected: expected?.lines}),
+    ...buildSheetModel(docket, {...document, signers}, {...step, signature, expected: expected?.lines}),
     ...signing?.model,
   }
   // Once its approval request has ended, a document keeps the text that was stored at submission.
@@ -175,7 +173,7 @@ export async function buildStepSigningCopy(
   const document = step?.paper && (readStepDocument(step.paper) as ArchivedDocument)
   if (!step || !document || (document.form !== 'order' && document.form !== 'letter')) return null
   const {recordedByName, letter} = step
-  const unsigned = {recordedByName, letter, signature: JSON.stringify(lines)}
+  const unsigned = {recordedByName, letter, signature: lines}
   const model = {
     ...buildSheetModel(await docketById(db, step.docketId), document, unsigned),
     letterChanges: [await loadStepLetterChanges(db, stepId)],

@@ -14,6 +14,7 @@ import {
 } from '#services/approvals'
 import {buildBodyFromStandardWording} from '#services/documents'
 import {releaseExternalDocumentNumber} from '#services/registers'
+import {loadSignatureLines} from '#services/signatures'
 import type {Day} from '#thai'
 import {docketById, docketStepById, docketSteps, loadDossier} from '../docket/docket.store.ts'
 import {docketStepSubject, docketSubject} from '../docket/docket.ts'
@@ -205,7 +206,7 @@ async function changedFacts(now: DocketStepContext, kind: StepKind, row: DocketS
 async function handleApprovalEnded(
   tx: Tx,
   id: string,
-  {state, on, words: text, signature}: ApprovalResult,
+  {state, on, words: text, signatureId = null}: ApprovalResult,
   deps: Deps,
 ): Promise<void> {
   const dossier = await lockDocket(tx, (await docketStepById(tx.db, id))?.docketId ?? '')
@@ -219,21 +220,17 @@ async function handleApprovalEnded(
     return
   }
   const at = buildStepContext(tx, deps, dossier, row.accusedId)
+  const signature = await loadSignatureLines(tx.db, signatureId)
   if (await isSignerBarred(at, signature?.[0] ?? '')) throw conflict('docket.problem.signerBarred')
   const [obstacle] = await listSigningObstacles(at, row, on)
   if (obstacle) throw new Refusal('conflict', obstacle)
-  const signed = {
-    state: 'done',
-    place: getNextStepSequence(dossier),
-    onDay: on,
-    signature: JSON.stringify(signature),
-  } as const
+  const signed = {state: 'done', place: getNextStepSequence(dossier), onDay: on, signatureId} as const
   await docketSteps.change(tx, row, signed, 'step-signed', {unitId})
   await applyStepEffects(tx, {...at, ...(await refreshDocketState(tx, docketId))}, id)
 }
 
 /**
- * Stores the corrected signer with a step, and with the order that the step entered in the personnel register.
+ * Checks the corrected signer of a step, and names that person in the order that the step entered in the register.
  * @throws Refusal conflict if that person is barred from the docket
  */
 async function correctStepSigner(tx: Tx, id: string, {to: {lines}}: SignerCorrection, deps: Deps): Promise<void> {
@@ -241,7 +238,6 @@ async function correctStepSigner(tx: Tx, id: string, {to: {lines}}: SignerCorrec
   const row = await docketSteps.locked(tx, id, null)
   if (await isSignerBarred(buildStepContext(tx, deps, dossier, row.accusedId), lines[0] ?? ''))
     throw conflict('docket.problem.signerBarred')
-  await docketSteps.update(tx, row, {signature: JSON.stringify(lines)})
   const {orderId} = readJson<{orderId?: string | null}>(row.details ?? '{}')
   if (orderId) await correctDisciplinaryOrderSigner(tx, orderId, lines)
 }

@@ -29,6 +29,7 @@ import {
 import type {DocketStep, Dossier, StepSummary} from '../docket/dossier.ts'
 import {listDocketOfficeHolders} from '../docket/guard.store.ts'
 import {docketStateAfterStep} from '../docket/state.ts'
+import type {DocketStepTable} from '../docket/tables.ts'
 import {findGovernorSubstitute} from '../power/commander.ts'
 import {listRecordStartDates} from '../records-begin.store.ts'
 import type {DocketStepContext, StepKind} from './step.ts'
@@ -83,11 +84,16 @@ async function concernsOverseer({db, clock}: SignerCheckContext, dossier: Dossie
 
 /**
  * Returns true for a purely historical case: all its documents were signed before the office's records begin and before
- * the first docket was entered.
+ * the first docket was entered. The given step counts as signed, because its signature is about to be recorded.
  */
-async function isHistoricalCase({db, clock}: SignerCheckContext, {docket: {id: docketId}}: Dossier): Promise<boolean> {
+async function isHistoricalCase(
+  {db, clock}: SignerCheckContext,
+  {id: stepId, docketId}: DocketStepTable,
+): Promise<boolean> {
   const starts = await listRecordStartDates(db, clock.today())
-  const signed = (await listDocketStepRows(db, docketId)).filter(({signature, decisionId}) => signature || decisionId)
+  const signed = (await listDocketStepRows(db, docketId)).filter(
+    ({id, signatureId, decisionId}) => id === stepId || signatureId || decisionId,
+  )
   if (signed.some(({onDay}) => starts.some((start) => onDay >= start))) return false
   return !(await db.selectFrom('paperComparison').select('id').where('subjectId', '=', docketId).executeTakeFirst())
 }
@@ -114,7 +120,7 @@ export async function determinePaperStepSafeguards(
   return {
     concerned: listInvolvedPeople(dossier),
     isOwnMatter: (isFinal && (await concernsOverseer(typing, dossier))) || (await accusesColleague(typing, dossier)),
-    alert: isFinal && !(await isHistoricalCase(typing, dossier)) ? alert : undefined,
+    alert: isFinal && !(await isHistoricalCase(typing, row)) ? alert : undefined,
     about: {subject: docketSubject, subjectId: id, href: docketPath(id)},
     facts: [
       {label: 'docket.one', value: reference},

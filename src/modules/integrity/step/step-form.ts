@@ -267,7 +267,6 @@ export async function parseStepForm(
     typed: Object.fromEntries(names.map((name) => [name, body[name]])),
     uploads,
     isProposed,
-    signer,
     signerId: kind.asksSigner?.(at) ? optionalSignerField.schema.safeParse(body.signer).data : null,
   }
   return {step, mark: {doneOn: onDay, paperNumber: letter, signer, scans}}

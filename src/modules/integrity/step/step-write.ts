@@ -43,8 +43,6 @@ export type NewStep<K extends DocketStepName = DocketStepName> = Pick<StepDraft<
     outgoingTexts?: OutgoingTexts
     /** True if the step is submitted for signature and does not count until it is signed. */
     isProposed?: boolean
-    /** The name of the person who signed the step on paper. */
-    signer?: string | null
     /** The choice of who signs the document that the step issues. */
     signerId?: string | null | undefined
   }
@@ -75,7 +73,7 @@ export async function buildStepColumns<K extends DocketStepName>(tx: Tx, at: Doc
   // This check comes after all others, so that a guess which it does not refuse is stored as a step.
   const problems = step.outgoingTexts ? (await createSecretComplainantGuard(at, tx.caller))(step.outgoingTexts) : []
   if (problems.length > 0) throw invalid(problems)
-  const {onDay = tx.today, letter = null, words: text = null, said = [], paper, typed, signer} = step
+  const {onDay = tx.today, letter = null, words: text = null, said = [], paper, typed} = step
   const archived = paper && (await withOfficeNames(tx, deps, docket.unitId, paper))
   return {
     onDay,
@@ -85,7 +83,6 @@ export async function buildStepColumns<K extends DocketStepName>(tx: Tx, at: Doc
     said: JSON.stringify(said),
     paper: archived ? JSON.stringify(archived) : null,
     typed: typed ? JSON.stringify(typed) : null,
-    signature: signer ? JSON.stringify([`(${signer})`]) : null,
   }
 }
 

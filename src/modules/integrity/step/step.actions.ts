@@ -115,11 +115,11 @@ export async function recordOrSubmitDocketStep(tx: Tx, deps: Deps, taken: TakeSt
   const {id, dossier: after} = await writeStep(tx, about, step)
   if (isDocketOrderStep(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
   const record = {subjectId: id, unitId: dossier.docket.unitId}
-  if (fromPaper)
-    await recordSignature(tx, deps, 'docket-step', record, mark, {
-      power: await loadStepSigningPolicy(buildSignerCheckContext(tx, deps), kind, at, id),
-    })
-  else if (!kind.takenFrom?.(at)) await logBackdatedActionForAuditors(tx, deps, 'docket-step', record, step.onDay)
+  if (fromPaper) {
+    const power = await loadStepSigningPolicy(buildSignerCheckContext(tx, deps), kind, at, id)
+    const {signatureId} = await recordSignature(tx, deps, 'docket-step', record, mark, {power})
+    await docketSteps.update(tx, await docketSteps.locked(tx, id, null), {signatureId})
+  } else if (!kind.takenFrom?.(at)) await logBackdatedActionForAuditors(tx, deps, 'docket-step', record, step.onDay)
   if (step.isProposed && typeof body.replaces === 'string') await inheritWording(tx, at, id, body.replaces)
   if (step.isProposed) await submitStep(tx, deps, kind, id, at)
   else await applyStepEffects(tx, {...at, ...after}, id)

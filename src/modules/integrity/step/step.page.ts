@@ -12,9 +12,9 @@ import type {StepLink} from '../docket/docket.page.ts'
 import {appendQueryParam, docketStepPath, newStepPath} from '../docket/docket.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import type {AuthorisedDossier} from '../docket/lock.ts'
-import type {DocketStepTable} from '../docket/tables.ts'
+import type {DocketStepTable, DocketStepWithSigner} from '../docket/tables.ts'
 import {docketStepKinds, findDocketStepKind} from '../kinds.ts'
-import {buildAmendmentNotices, getStepPaperSigner, translateStepSummary} from './paper.ts'
+import {buildAmendmentNotices, translateStepSummary} from './paper.ts'
 import {canEditStepDocumentNumber, findStepAvailableDate, getStepAvailability} from './step.actions.ts'
 import {buildStepDocumentEditLinks} from './step-author.ts'
 
@@ -56,7 +56,7 @@ export const listAvailableStepLinks = (opened: AuthorisedDossier, today: Day, t:
 
 function buildStepView(
   opened: AuthorisedDossier,
-  row: DocketStepTable,
+  row: DocketStepWithSigner,
   files: FileView[],
   noteOn: SignerNotes,
   t: Translate,
@@ -74,7 +74,7 @@ function buildStepView(
     !opened.proposed.some((step) => step.kind === by)
       ? appendQueryParam(newStepPath(docket.id, by), `step=${id}`)
       : null
-  const signer = getStepPaperSigner(row)
+  const signer = row.decisionId === null ? row.signer : null
   return {
     id,
     kind,
@@ -113,7 +113,7 @@ const isResubmitted = ({steps, proposed}: Dossier, {id, kind, accusedId}: Docket
 export async function buildStepViews(
   {db, actor}: {db: Reader; actor: Actor},
   opened: AuthorisedDossier,
-  rows: readonly DocketStepTable[],
+  rows: readonly DocketStepWithSigner[],
   files: Map<string, FileView[]>,
   noteOn: SignerNotes,
   t: Translate,

@@ -33,7 +33,7 @@ import {
   sameUnitRoleGroups,
   type UnverifiedPaperSignature,
 } from './comparison.ts'
-import {upgradeStoredForm} from './stored-form.ts'
+import {upgradeStoredForm, withoutStoredScans} from './stored-form.ts'
 
 type EntryToCompare = Pick<ComparisonTable, 'act' | 'label' | 'subject' | 'subjectId' | 'unitId' | 'href'> & {
   isSecret: boolean
@@ -128,7 +128,8 @@ export const scanVerificationGuardListener: Listener = {
     if (matters?.length === 0) return
     entriesToCompare.set(tx.db, [])
     const {digest} = await closeScanComparison(tx, confirmed.id, 'confirmed', {closedByName: confirmed.name})
-    if (matters && hashEntries(matters) !== digest) throw conflict('decision.problem.changedSince')
+    if (matters && ![matters, matters.map(withoutStoredScans)].map(hashEntries).includes(digest))
+      throw conflict('decision.problem.changedSince')
     await tx.flush()
   },
 }

@@ -3,7 +3,7 @@
 import {type Reader, rowById} from '#core'
 import {signaturePath} from '../signature.ts'
 import {readStatedCapacity} from '../signer/signature-block.ts'
-import type {FormAwaitingVerification} from './comparison.ts'
+import type {FormAwaitingVerification, UnverifiedPaperSignature} from './comparison.ts'
 
 /** Before format 7, a signer who was not listed had a field of its own, and a mandate was typed into `signerPost`. */
 function upgradeSignerFields(body: FormAwaitingVerification['body']) {
@@ -30,3 +30,8 @@ export async function upgradeStoredForm(db: Reader, form: FormAwaitingVerificati
   const uploads = form.uploads.map(({id}) => ({id, field: 'scans'}))
   return {...form, body, uploads, url: `${signaturePath(signatureId ?? '')}/correction`}
 }
+
+/** Before format 7, the correction of a step's signer did not list the step's stored scans, so its digest lacks them. */
+export const withoutStoredScans = <Entry extends {act: string; claim: UnverifiedPaperSignature}>(
+  entry: Entry,
+): Entry => (entry.act === 'request-signed' ? {...entry, claim: {...entry.claim, fileIds: []}} : entry)
