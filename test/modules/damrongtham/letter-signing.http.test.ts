@@ -16,6 +16,7 @@ import {
   type signatureScan,
   submitSignatureForm,
 } from '../../support/services/signatures.ts'
+import {chooseOtherSigner} from '../../support/services/signer-field.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 
 const day = '15/1/2570'

@@ -5,7 +5,7 @@ import {findSignedOriginal} from '#services/documents/original/original.store.ts
 import {selectLateEntriesForOversight} from '#services/late-entries/late-entry.store.ts'
 import {loadSignatureLines, parseScanIds} from '#services/signatures'
 import {up as copySignatures} from '../../../migrations/0209-one-signature-table.ts'
-import {up as pointToSignatures} from '../../../migrations/0211-records-point-to-signatures.ts'
+import {up as pointToSignatures} from '../../../migrations/0212-record-signatures.ts'
 import {depsWithDatabase} from '../../support/app.ts'
 import {type FormerDatabase, type FormerRow, insertFormerSignatures} from '../../support/releases/former-signatures.ts'
 import {openReleasedDatabase} from '../../support/releases/released.ts'

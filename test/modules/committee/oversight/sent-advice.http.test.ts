@@ -7,6 +7,7 @@ import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {submitSignatureForm} from '../../../support/services/signatures.ts'
+import {readSignerOptions} from '../../../support/services/signer-field.ts'
 
 const agency = 'แขวงทางหลวงชนบทมุกดาหาร'
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
