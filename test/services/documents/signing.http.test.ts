@@ -80,7 +80,7 @@ test('a letter that is recorded late may name whoever acted on its date, and nob
   t.true(options.some(({value}: {value: string}) => value === signerId))
   const refused = await issue({signer: signerId})
   t.is(refused.status, 422)
-  t.regex(refused.text, /ไม่มีคำสั่งในระบบ/)
+  t.regex(refused.text, /href="#f-signer">[^<]*ไม่มีอำนาจลงนามเอกสารนี้/)
   await deps.db.updateTable('engagementMember').set({fromDay: '2027-01-04'}).execute()
   t.is((await issue({signer: signerId, onDay: '14/1/2570'})).status, 303)
   t.true((await print()).includes(acting))

@@ -73,9 +73,10 @@ function validateOriginal(paper: SignedPaper, input: Partial<OriginalInput>): Pr
   const {checkText, printed, recordNumber, day, row} = paper
   const {paperNumber, secondLetter, doneOn, scans = [], signerChanges} = input
   const hasBalance = balanceNames.some((each) => (input[each] ?? null) !== null)
+  const newNote = (signerChanges !== paper.original?.signerChanges && signerChanges) || ''
   const lacksNumber = recordNumber && !paperNumber && !printed.letter
   return [
-    ...(checkText?.(signerChanges ?? '') ?? []).map((message) => ({field: 'signerChanges', message})),
+    ...(checkText?.(newNote) ?? []).map((message) => ({field: 'signerChanges', message})),
     ...balanceNames.flatMap((each) =>
       problemIf(hasBalance && input[each] === null, each, 'original.problem.partialBalance'),
     ),
@@ -106,6 +107,15 @@ async function listOriginalQuestions({db}: Deps, paper: SignedPaper, input: Orig
   ]
 }
 
+const formFieldNames: Record<string, string> = {letter: 'paperNumber', signedOn: 'doneOn'}
+
+/** A record reports a wrong number or date under the name by which it got that value. */
+function moveProblemsToForm(error: unknown): never {
+  if (!(error instanceof Refusal) || error.problems.length === 0) throw error
+  const problems = error.problems.map((each) => ({...each, field: formFieldNames[each.field] ?? each.field}))
+  throw new Refusal(error.kind, error.reason, problems, error.detail)
+}
+
 /** Has the record store a changed number or date. It archives a further edition, drawn from today's facts. */
 async function saveNumberInRecord(tx: Tx, deps: Deps, paper: SignedPaper, input: OriginalInput): Promise<void> {
   const {kind, subjectId, row, printed, recordNumber} = paper
@@ -116,7 +126,9 @@ async function saveNumberInRecord(tx: Tx, deps: Deps, paper: SignedPaper, input:
   if (!recordNumber || !row || !letter || !signedOn || !isChanged) return
   // The signer has been checked, so the archive must not ask about the signature that is about to be replaced.
   const asking = paper.signing ? {...tx, ask: undefined} : tx
-  await recordNumber(asking, deps, subjectId, {letter, signedOn, ...(secondLetter && {secondLetter})})
+  await recordNumber(asking, deps, subjectId, {letter, signedOn, ...(secondLetter && {secondLetter})}).catch(
+    moveProblemsToForm,
+  )
   const hashOf = ({sheet}: {sheet: string}) => hashDocumentText(parseDocumentHtml(sheet))
   if (hashOf(row) !== hashOf(orNotFound(await findLastEdition(tx.db, kind, subjectId))))
     tx.ask?.({key: 'original.question.changedSincePrinting'})

@@ -79,7 +79,8 @@ test('open matters are imported once with their numbers and actual dates, and ca
   t.like(await link?.row(), {sentOn: '2026-10-05', dueOn: '2026-10-27', reminders: 0})
   const {status, text} = await contact.get(link?.address ?? '')
   t.deepEqual([status, text.includes('บัวลา')], [200, false])
-  t.is((await deps.db.selectFrom('signature').select('id').execute()).length, 7)
+  const listed = deps.db.selectFrom('signature').select('id').unionAll(deps.db.selectFrom('lateEntry').select('id'))
+  t.is((await listed.execute()).length, 7)
 })
 
 test('an import with invalid rows reports each of them and imports nothing', async (t) => {

@@ -54,12 +54,8 @@ test('deadlines and the register use the date on the paper document, whose scan 
   t.truthy(file.sealed)
   t.deepEqual([(await officer.get(file.href)).status, (await accused.get(file.href)).status], [200, 404])
   t.like((await accused.getJson('/integrity/own')).json().matters[0].items, [{letter: '2101/2569', href: null}])
-  const entries = await deps.db
-    .selectFrom('signature')
-    .select('doneOn')
-    .where('source', '=', 'entry')
-    .orderBy('doneOn')
-    .execute()
+  const signed = deps.db.selectFrom('signature').select('doneOn').where('source', '<>', 'original')
+  const entries = await signed.unionAll(deps.db.selectFrom('lateEntry').select('doneOn')).orderBy('doneOn').execute()
   t.deepEqual(
     entries.map(({doneOn}) => doneOn),
     ['2026-11-05', '2026-11-20', '2026-12-10'],
