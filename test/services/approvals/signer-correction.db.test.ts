@@ -2,6 +2,7 @@ import test from 'ava'
 import {type Reader, transact} from '#core'
 import {findAccountActor} from '#services/accounts'
 import {type DecisionTable, isSuccessfulDecisionState, listDecisionSteps} from '#services/approvals'
+import {signatureById} from '#services/signatures'
 import {correctSignature} from '#services/signatures/correction.actions.ts'
 import {loadSignatureEditor} from '#services/signatures/entry.editor.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
@@ -25,10 +26,11 @@ async function listStoredTexts(db: Reader, {id, subjectId}: DecisionTable): Prom
   for (const name of ['risk_plan', 'control_report', 'gift_policy', 'docket_step', 'link']) {
     const row = await db
       .selectFrom(name as 'riskPlan')
-      .select('signature')
+      .select('signatureId')
       .where('id', '=', subjectId)
       .executeTakeFirst()
-    if (row?.signature) texts.set(name, row.signature)
+    const {lines} = (await signatureById(db, row?.signatureId ?? '')) ?? {}
+    if (lines) texts.set(name, lines)
   }
   return [...texts]
 }
