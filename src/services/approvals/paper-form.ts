@@ -14,7 +14,7 @@ import {type FormModel, field} from '#web'
 import {optionalChoice} from '#web/fields'
 import {signatureFields} from './decision.fields.ts'
 import {allStepOutcomes, canRecordPaperSignature, currentStep, listLatestApprovalSteps} from './decision.ts'
-import {findPrintedSignerId, listStepSigners} from './request-signer.ts'
+import {excludeBarredDelegates, findPrintedSignerId, listStepSigners} from './request-signer.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 export const scanField = {
@@ -86,7 +86,8 @@ export async function listStepsOpenForPaperSignature(
   const stops: StepOpenForPaperSignature[] = []
   if (!current) return stops
   for (const step of listLatestApprovalSteps(steps).filter(({place}) => place >= current.place)) {
-    const able = await listStepSigners(deps, deps.db, step, {since: current.sinceOn ?? deps.clock.today()})
+    const signers = await listStepSigners(deps, deps.db, step, {since: current.sinceOn ?? deps.clock.today()})
+    const able = await excludeBarredDelegates(deps, deps.db, step, signers)
     if (step !== current && step.kind === 'opinion' && able.length === 0) continue
     if (!canRecordPaperSignature(ability, decision, step)) break
     stops.push({step, able, printedId: await findPrintedSignerId(deps.db, step, decision.subjectId)})

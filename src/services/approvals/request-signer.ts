@@ -106,7 +106,7 @@ export async function listExpectedSigners(
 }
 
 /** Leaves out the delegates if the step decides a request that a delegate cannot approve. */
-async function excludeBarredDelegates(deps: SignerDeps, db: Reader, step: DecisionStepTable, signers: Signer[]) {
+export async function excludeBarredDelegates(deps: SignerDeps, db: Reader, step: DecisionStepTable, signers: Signer[]) {
   const {barsDelegates} = await loadApprovalKind(deps.modules, step.matter)
   const request = barsDelegates && step.kind === 'decision' && (await decisionById(db, step.decisionId))
   const isBarred = request && (await barsDelegates(db, request.subjectId))

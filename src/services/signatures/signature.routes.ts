@@ -118,9 +118,15 @@ export function addSignatureForm(router: Routes, deps: Deps, path: string, loadE
     },
     values: ({values}) => values,
     suggest: (editor, ctx) => editor.suggest?.(ctx),
-    async page({signature, about, callout}, t) {
+    async page({signature, about, callout, withdrawal}, t) {
+      const items = [{text: t('paperRecord.panel.withdraw'), href: `${signaturePath(signature?.id ?? '')}/withdrawal`}]
+      const toWithdraw = withdrawal && {tone: 'info', title: t('paperRecord.withdrawal.offer'), text: null, items}
       const key = signature ? 'paperRecord.form.correction' : 'paperRecord.form.record'
-      return {title: t(`${key}.title`), lead: t(`${key}.lead`, {about}), callout: (await callout?.(t)) ?? null}
+      return {
+        title: t(`${key}.title`),
+        lead: t(`${key}.lead`, {about}),
+        callout: (await callout?.(t)) ?? toWithdraw ?? null,
+      }
     },
     async check(partial, editor, ctx) {
       const input = withKeptValues(editor, partial, ctx)

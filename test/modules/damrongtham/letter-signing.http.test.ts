@@ -232,7 +232,7 @@ test('a date outside the acting order stops the recorded signer at the field, an
   const input = {paperNumber: 'มห 0017.1/901', doneOn: '14/1/2570', reason, confirmed: 'none'}
   const refused = await sign(invitation, {...input, signer: form.fields.signer.value})
   t.is(refused.status, 422)
-  t.regex(refused.text, /href="#f-signer">[^<]*ไม่มีอำนาจลงนามเอกสารนี้/)
+  t.regex(refused.text, /href="#f-signer-0">[^<]*ไม่มีอำนาจลงนามเอกสารนี้/)
   t.true(refused.text.includes('type="radio"'))
   const other = form.fields.signer.options.find(({label}: {label: string}) => !label.includes(deputyName))
   t.is((await sign(invitation, {...input, signer: other.value})).status, 303)

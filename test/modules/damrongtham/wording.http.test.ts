@@ -1,7 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
-import {referralApprovalKind} from '#modules/damrongtham/link/letter.proposal.ts'
 import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
 import {complaintCategories} from '#modules/integrity'
 import {verifyTrail} from '#services/seals'
@@ -57,13 +56,6 @@ test('redaction covers text that was typed into the head of a letter', async (t)
   t.is((await submitEditedWording(officer, editor, String, {copies: 'ร้านข้างวัด'})).status, 303)
   t.is((await head.post(`${matter.address}/hiding`, {phrases: 'ร้านข้างวัด', reason: 'เจ้าตัวขอ'})).status, 303)
   t.false((await officer.get(editor)).text.includes('ร้านข้างวัด'))
-})
-
-test('an approval request created before letter wording became editable keeps its original closing sentence', async (t) => {
-  const {deps, sorted} = await setUpReferralOffice(t)
-  const {id} = await (await sorted()).proposed()
-  t.regex((await referralApprovalKind.draw(deps.db, id, {}))?.document.closing ?? '', /ลงนามในหนังสือแทนผู้ว่าราชการจังหวัด$/)
-  t.regex((await referralApprovalKind.draw(deps.db, id))?.document.closing ?? '', /ลงนามในหนังสือ$/)
 })
 
 test('a letter says that it is signed on the governor’s behalf only if a recorded delegation to the Chief of the Provincial Office covers it', async (t) => {

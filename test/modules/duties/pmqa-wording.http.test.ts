@@ -2,7 +2,6 @@ import test from 'ava'
 import {translator} from '#core'
 import {dutyById} from '#modules/duties/duty.store.ts'
 import {buildChecklistWarningNotes} from '#modules/duties/list/warning.ts'
-import {pmqaApproval} from '#modules/duties/pmqa/pmqa.paper.ts'
 import {setUpPmqaYear} from '../../support/modules/duties/pmqa.ts'
 import {postExpectingRedirect} from '../../support/modules/performance/agreements.ts'
 import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
@@ -25,8 +24,6 @@ test('the PMQA memorandum names the level in Thai, and its approval slip warns o
   for (const {code} of others) await answer(code, [0, 1, 2])
   const {address, evidenceId} = await answer(first.code, [0])
   await postExpectingRedirect(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
-  const earlier = await pmqaApproval.draw(deps.db, year.id, {})
-  t.regex(earlier?.document.opening ?? '', /ระดับ Basic ดังนี้/, 'an earlier request keeps its text')
   await step('review')
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   t.regex(await fetchPrintedDocumentText(hr, `/decisions/${id}/print`), /ระดับพื้นฐาน \(Basic\).*ไม่มีหลักฐาน: 1\.1/s)

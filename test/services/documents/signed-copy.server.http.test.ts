@@ -17,11 +17,11 @@ async function signedReport(t: ExecutionContext) {
   const listed = async () => [...((await client.get(print)).text.match(/มห 9\d\d/g) ?? [])]
   const isTaken = async (letter: string) =>
     (await listDuplicateRegistryNumberQuestions(office.deps.db, letter, '2027-01-15')).length > 0
-  return {...office, client, form, listed, isTaken}
+  return {...office, client, form, listed, isTaken, print}
 }
 
 test('signed copies are listed by their dates, and can be corrected and withdrawn', async (t) => {
-  const {client, form, listed, isTaken} = await signedReport(t)
+  const {client, form, listed, isTaken, print} = await signedReport(t)
   t.is((await client.post(form, {paperNumber: 'มห 900', doneOn: '4/1/2570'})).status, 303)
   t.deepEqual(await listed(), ['มห 901', 'มห 900'])
   t.is((await client.get(`${form}/2/scan`)).status, 404)
@@ -35,6 +35,8 @@ test('signed copies are listed by their dates, and can be corrected and withdraw
   t.is((await client.get(`${form}/1/scan`)).status, 200)
   t.deepEqual([await isTaken('มห 901'), await isTaken('มห ๙๐๒')], [false, true])
 
+  t.true((await client.get(print)).text.includes(`href="${first}"`))
+  t.true((await client.get(first)).text.includes(`href="${first.replace('correction', 'withdrawal')}"`))
   t.is((await client.post(first.replace('correction', 'withdrawal'), {reason: 'ผิดฉบับ', version: '2'})).status, 303)
   t.deepEqual(await listed(), ['มห 900'])
   t.is((await client.get(`${form}/1/scan`)).status, 404)

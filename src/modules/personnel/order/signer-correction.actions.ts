@@ -1,4 +1,5 @@
 // Corrects the signer of an issued order, directly or by following the request that approved it.
+import type {Deps} from '#core'
 import {hasChangedFields, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import type {SignerCorrection} from '#services/approvals'
@@ -9,6 +10,7 @@ import {isApprovedByDelegate} from './acting/acting.actions.ts'
 import {isOrderSignerCorrectable} from './correction/correction.ts'
 import {listOrdersSharingApproval} from './folder.store.ts'
 import {loadOrderApprover, orders} from './order.store.ts'
+import {listOrderSigners} from './order-forms.ts'
 import {orderDocumentTemplate} from './paper/paper.page.ts'
 import {splitSignerPost} from './paper/paper.text.ts'
 import {recordOrderSignature, toOrderSignerColumns} from './signer.actions.ts'
@@ -39,6 +41,14 @@ export async function correctOrderSigner(tx: Tx, id: string, correction: SignerC
 
 type StatedSigner = {signedByName: string; signedByPost: string; reason: string}
 
+/** The form shows the former signer's position. If that is left as it is, a listed signer gets their own. */
+async function withSignerPost(tx: Tx, deps: Deps, order: OrderTable, stated: Omit<StatedSigner, 'reason'>) {
+  if (stated.signedByPost !== order.signedByPost || stated.signedByName === order.signedByName) return stated
+  const signers = await listOrderSigners(deps, tx.db, order, order.orderedOn ?? tx.today)
+  const listed = signers.find(({name}) => isSameName(name, stated.signedByName))
+  return listed ? {...stated, signedByPost: toOrderSignerColumns(listed).signedByPost} : stated
+}
+
 /**
  * Corrects who signed an order that Mukda numbered. Its approval stays as it is.
  * @throws Refusal not-found, forbidden, conflict, invalid
@@ -48,7 +58,8 @@ export const orderSignerCorrection = orders.correction({
   guard(_, order) {
     if (!isOrderSignerCorrectable(order)) throw conflict('order.problem.notCorrectable')
   },
-  async apply(tx, order, {reason, ...signed}: StatedSigner, {deps}) {
+  async apply(tx, order, {reason, ...stated}: StatedSigner, {deps}) {
+    const signed = await withSignerPost(tx, deps, order, stated)
     if (!hasChangedFields(order, signed)) throw invalidField('', 'official.form.nothingChanged')
     await orders.change(tx, order, signed, 'signer-corrected', {reason})
     // The approver's authority was checked with the approval, whose signature then stands for the order too.

@@ -1,7 +1,7 @@
 // The print page of a document that is never archived but always generated from the current records.
 
 import type {Deps, Translate} from '#core'
-import {parseScanIds} from '#services/signatures'
+import {parseScanIds, signaturePath} from '#services/signatures'
 import {bangkokDay} from '#thai'
 import {type Ctx, translatorFor, withQuery} from '#web'
 import {editDocumentWordingPath, signedCopiesPath} from '../paths.ts'
@@ -55,9 +55,16 @@ export async function showWithSignedCopies(
   const copies = (await listSignedCopies(deps.db, name, subjectId)).flatMap((copy) => {
     const text = signedCopyLabel(copy, t)
     const entry = {text, href: author && parseScanIds(copy).length > 0 ? `${copiesPath}/${copy.edition}/scan` : null}
-    if (!copy.signerChanges) return [entry]
-    const changes = author ? copy.signerChanges : t('print.withheld')
-    return [entry, {text: t('original.copy.changed', {day: copy.signedOn, changes}), href: null}]
+    const correction = {
+      text: t('original.copy.correct', {day: copy.signedOn}),
+      href: `${signaturePath(copy.id)}/correction`,
+    }
+    const changes = author ? (copy.signerChanges ?? '') : t('print.withheld')
+    return [
+      entry,
+      ...(copy.signerChanges ? [{text: t('original.copy.changed', {day: copy.signedOn, changes}), href: null}] : []),
+      ...(author ? [correction] : []),
+    ]
   })
   const caveat = copies.length > 0 ? [{text: t('original.copy.drawnToday'), href: null}] : []
   const own = recurringKind && (await findCustomWording(deps.db, recurringKind, subjectId))

@@ -1,7 +1,7 @@
 // Describes the signed original of an archived document to the form that records and corrects a signature.
 
 import type {Caller, Deps, Tx} from '#core'
-import {type Message, newId, orNotFound, type Problem, readJson} from '#lib'
+import {type Message, newId, orNotFound, type Problem, Refusal, readJson} from '#lib'
 import {
   type SignatureEditor,
   type SignatureHandler,

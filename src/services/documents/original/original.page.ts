@@ -92,7 +92,7 @@ async function archivedNotes(
     const changes = refusal ? t(mayOpen ? refusal : 'print.withheld') : (signerChanges ?? '')
     const notes = [
       ...(fileId ? [link(second?.fileId ? 'original.note.firstScan' : 'original.note.scan', null)] : []),
-      ...(second?.fileId ? [link('original.note.secondScan', '2')] : []),
+      ...(second?.fileId && !(refusal && fileId) ? [link('original.note.secondScan', '2')] : []),
       ...(signerChanges ? [{text: t('original.note.changed', {changes}), href: null}] : []),
     ]
     if (id === row.id) return notes

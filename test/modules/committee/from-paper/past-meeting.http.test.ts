@@ -139,7 +139,6 @@ test('withdrawing a past meeting removes its tasks, compliance results and agend
   await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, {
     addressee: 'คลังจังหวัด',
     text: 'เพื่อทราบ',
-    signer: 'เลขานุการ',
   })
   t.regex((await secretary.post(`${again}/withdrawal`, {reason, version: '1'})).text, /มีหนังสือแจ้งมติแล้ว/)
 })

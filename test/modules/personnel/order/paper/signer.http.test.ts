@@ -182,6 +182,19 @@ test('an order that was numbered with a third person as signer is corrected on i
   t.is((await hr.get(`${(await propose('1/3/2570')).order}/signer/correction`)).status, 409)
 })
 
+test('an order whose signer is corrected to a delegate prints the delegate’s position, not the former signer’s', async (t) => {
+  const {hr, governor, page, send, propose} = await setUp(t)
+  const {order, record} = await propose()
+  await record(governor.accountId)
+  t.is((await send(`${order}/issue`, {})).status, 303)
+  const form = `${order}/signer/correction`
+  const signedByPost = (await hr.getJson(form)).json().form.fields.signedByPost.value
+  t.is((await send(form, {signedByName: deputyName, signedByPost, reason})).status, 303)
+  const {signer, post} = await page(`${order}/print`)
+  t.is(signer, deputyName)
+  t.regex(post, /ปฏิบัติราชการแทน ผู้ว่าราชการจังหวัด/)
+})
+
 async function draftOrder({hr, official}: Awaited<ReturnType<typeof setUp>>) {
   const heading = {kind: 'salary', subject: 'ทดสอบ', effectiveOn: '1/2/2570'}
   const order = (await hr.post('/personnel/orders', heading)).location ?? ''
