@@ -354,7 +354,7 @@ test('no file mentions a path of the development machine or the npm registry’s
 })
 
 /** Matches the files that the guides use as examples, and that do not exist. */
-const notWritten = /request-answered|[/-]lesson/
+const notWritten = /request-answered|[/-](lesson|circular)/
 
 test('every file that the documentation mentions exists', (t) => {
   const documents = ['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...globSync('docs/**/*.md')]

@@ -171,7 +171,7 @@ async function loadStepEditor(deps: Deps, {actor, ability}: Caller, stored: Sign
       const isNewSigner =
         changes.lines !== undefined && (changes.lines !== signature.lines || changes.signerId !== signature.signerId)
       if (!isNewSigner && added.length + input.wrongScans.length === 0)
-        throw invalidField('signer', 'decision.problem.sameSigner')
+        throw invalidField('signer', 'paperRecord.problem.sameSigner')
       await saveCorrection(tx, signature, changes, {...input, added, reason})
       if (isNewSigner)
         await followSigner(tx, deps, decision, step, {...signature, ...changes, doneOn: signature.doneOn}, reason ?? '')

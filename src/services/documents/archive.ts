@@ -11,7 +11,7 @@ import {buildLapsedMandateQuestion, chooseDocumentSigner, requireSigner} from '.
 import {clearPrintout, type DocumentAddress} from './draft/draft.store.ts'
 import {compareWithPrintout} from './draft/printed-draft.ts'
 import {compareWithPrintedSignature} from './draft/printed-signature.ts'
-import {findSignatureOnNewDate, replaceSignatureInModel} from './draft/signing.ts'
+import {findSignatureOnNewDate, listStatableSigners, replaceSignatureInModel} from './draft/signing.ts'
 import {findLastEdition, insertIssuedDocument} from './issued.store.ts'
 import {listBlankMarkedPlaces} from './layout/marked-places.ts'
 import {hashDocumentText, hasSameContent} from './layout/same-content.ts'
@@ -61,8 +61,10 @@ export async function findEditionSignature(
 ) {
   if (!signing) return undefined
   const paper = isSamePaper ? previous : undefined
-  if (signerId)
-    return paper ? requireSigner(signing.signers, signerId) : chooseDocumentSigner(tx, address, signing, signerId)
+  if (signerId) {
+    const signers = await listStatableSigners(signing, signing.signers, tx.today)
+    return paper ? requireSigner(signers, signerId) : chooseDocumentSigner(tx, address, {...signing, signers}, signerId)
+  }
   const signed = paper && readArchivedSignature(paper)
   if (!signed) return pickDocumentSigner(tx.db, address, signing, true)
   const dated = readDateFromModel(model)

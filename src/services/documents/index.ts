@@ -45,6 +45,7 @@ export {
   type DocumentSigner,
   type DocumentSignerQuery,
   type DocumentSigning,
+  listStatableSigners,
   loadDocumentSigning,
   type SignatureBlock,
   toSignatureModel,

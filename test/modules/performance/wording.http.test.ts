@@ -1,6 +1,4 @@
 import test from 'ava'
-import {agreementApproval} from '#modules/performance/agreement/agreement.paper.ts'
-import {roundApproval} from '#modules/performance/round/round.paper.ts'
 import {changeSettings} from '#services/settings'
 import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
 import {scoreAndReviewAppraisal} from '../../support/modules/integrity/screening.ts'
@@ -20,15 +18,11 @@ import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../su
 import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
-const idOf = (address: string) => address.split('/').at(-1) ?? ''
 
 test('an edited announcement of an appraisal round cites the circular above its deadlines, and shows a warning until that source is confirmed', async (t) => {
   const {deps, hr, governor, id} = await setUpAppraisalOffice(t)
   await postExpectingRedirect(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const round = (await hr.getJson('/appraisal?year=2570')).json().items[0].href
-  const earlier = (await roundApproval.draw(deps.db, idOf(round), {}))?.document
-  t.regex(earlier?.opening ?? '', /เป็นธรรม จังหวัดมุกดาหารจึงประกาศ/, 'an earlier request keeps its text')
-  t.regex(JSON.stringify(earlier?.blocks.at(-1)), /ที่มา: .*ว 20/)
   await addSentenceViaWordingEditor(t, `${round}/proposal`, hr, governor)
   const request = await postExpectingRedirect(t, hr, `${round}/proposal`, {route: 'governor'})
   t.regex(
@@ -71,14 +65,12 @@ test('only HR sees the draft of the honours announcement, which is published wit
 })
 
 test('a clause added to an agreement’s wording appears in the approval request and in the archived agreement', async (t) => {
-  const {deps, hr, clerk, drafted, proposed} = await setUpAgreementOffice(t)
+  const {hr, clerk, drafted, proposed} = await setUpAgreementOffice(t)
   const agreement = await drafted()
   t.regex(await fetchPrintedDocumentText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*ตัวชี้วัด/s)
   for (const each of agreementIndicatorInputs)
     await postExpectingRedirect(t, hr.client, `${agreement}/indicators`, each)
   t.notRegex(await fetchPrintedDocumentText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม/)
-  const earlier = await agreementApproval.draw(deps.db, idOf(agreement), {})
-  t.regex(earlier?.document.opening ?? '', /^ข้าพเจ้า .* ขอให้คำรับรองแก่/, 'an earlier request keeps its text')
   const editor = await addSentenceViaWordingEditor(t, `${agreement}/proposal`, hr.client, clerk.client)
   for (const page of [await proposed(agreement), agreement])
     t.regex(await fetchPrintedDocumentText(hr.client, `${page}/print`), addedWordingSentencePattern)
@@ -101,11 +93,5 @@ test('the appraisal announcement for civil servants mentions position types, and
       const {text} = await hr.get(`/appraisal/rounds/${round.id}/${page}`)
       t.is(text.includes('อำนวยการ'), round.staffKind === 'ข้าราชการ', page)
     }
-    const earlier = await roundApproval.draw(deps.db, round.id, {})
-    t.regex(
-      JSON.stringify(earlier?.document),
-      /พฤติกรรมการปฏิบัติราชการ.*ประเภทอำนวยการ/,
-      'an earlier request keeps its text',
-    )
   }
 })

@@ -157,7 +157,7 @@ for (const secrecy of ['', 'secret'])
     for (const page of [meeting, items[0]]) await postAcceptedForm(t, secretary, `${page}/opening`)
     await postAcceptedForm(t, secretary, `${items[0]}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
     const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
-    const input = {addressee: 'นายกเทศมนตรี', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}
+    const input = {addressee: 'นายกเทศมนตรี', text: 'จึงเรียนมาเพื่อโปรดทราบ'}
     await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, input)
     const letter = await deps.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
     const form = `/resolutions/${id}/letters/${letter.id}`

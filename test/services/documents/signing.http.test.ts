@@ -80,7 +80,7 @@ test('a letter that is recorded late may name whoever acted on its date, and nob
   t.true(options.some(({value}: {value: string}) => value === signerId))
   const refused = await issue({signer: signerId})
   t.is(refused.status, 422)
-  t.regex(refused.text, /href="#f-signer">[^<]*ไม่มีอำนาจลงนามเอกสารนี้/)
+  t.regex(refused.text, /href="#f-signer-0">[^<]*ไม่มีอำนาจลงนามเอกสารนี้/)
   await deps.db.updateTable('engagementMember').set({fromDay: '2027-01-04'}).execute()
   t.is((await issue({signer: signerId, onDay: '14/1/2570'})).status, 303)
   t.true((await print()).includes(acting))
@@ -174,4 +174,12 @@ test('two references or enclosures are numbered in print and in Word, unless the
 
 test('the link to the editor on a form promises only the wording, which every editor has', (t) => {
   t.is(buildDraftLinksNotice(translator('en'), 'invitation', 'id').items[0]?.text, 'Edit the wording')
+})
+
+test('a letter from before the first recorded governor may name today’s governor, whom its form offers', async (t) => {
+  const {deps, print, issue, governorId} = await draftNotices(t)
+  await deps.db.updateTable('roleGrant').set({fromDay: '2027-01-15'}).where('role', '=', 'governor').execute()
+  await deps.db.updateTable('engagementMember').set({fromDay: '2027-01-04'}).execute()
+  t.is((await issue({signer: governorId, onDay: '14/1/2570'})).status, 303)
+  t.true((await print()).includes('(ผู้ว่า)'))
 })

@@ -2,7 +2,13 @@
 import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx, translator} from '#core'
 import {conflict, newId, notFound, orNotFound} from '#lib'
 import {listRecordDeliveries} from '#services/dispatch'
-import {archiveSignedDocument, chooseDocumentSigner, resetLetterFields, signedOriginalFields} from '#services/documents'
+import {
+  archiveSignedDocument,
+  chooseDocumentSigner,
+  listStatableSigners,
+  resetLetterFields,
+  signedOriginalFields,
+} from '#services/documents'
 import {type Day, isSameNormalisedText} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
@@ -73,7 +79,8 @@ async function chooseSigner(
   const signing = await loadPossibleSigners(deps, tx.db, resolution, letter)
   if (!signerId) return letter.signer ?? getSignerPosition(signing.signers[0])
   const address = {kind: resolutionLetterTemplate.name, subjectId: letter.id}
-  return getSignerPosition(await chooseDocumentSigner(tx, address, signing, signerId))
+  const signers = await listStatableSigners(signing, signing.signers, tx.today)
+  return getSignerPosition(await chooseDocumentSigner(tx, address, {...signing, signers}, signerId))
 }
 
 /** Drafts a letter, or records one that was already sent. */

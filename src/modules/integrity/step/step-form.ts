@@ -134,7 +134,9 @@ export const getInitialAnswers = (asks: ask.StepQuestions) =>
 
 /** Loads the signers whom a new step's form offers. A stored step's signer is corrected with its letter's number. */
 const loadOfferedSigning = async (kind: StepKind, at: DocketStepContext) =>
-  !at.isCorrection && kind.asksSigner?.(at) ? loadStepDocumentSigning(at.deps, at.db, at, at.today) : undefined
+  !at.isCorrection && !at.fromPaper && kind.asksSigner?.(at)
+    ? loadStepDocumentSigning(at.deps, at.db, at, at.today)
+    : undefined
 
 /** Builds the fields of a step's form and their initial values. */
 export async function buildStepForm(kind: StepKind, at: DocketStepContext, t: Translate, ctx?: Ctx) {
@@ -267,7 +269,7 @@ export async function parseStepForm(
     typed: Object.fromEntries(names.map((name) => [name, body[name]])),
     uploads,
     isProposed,
-    signerId: kind.asksSigner?.(at) ? optionalSignerField.schema.safeParse(body.signer).data : null,
+    signerId: !at.fromPaper && kind.asksSigner?.(at) ? optionalSignerField.schema.safeParse(body.signer).data : null,
   }
   return {step, mark: {doneOn: onDay, paperNumber: letter, signer, scans}}
 }

@@ -81,6 +81,21 @@ export async function loadDocumentSigning(
   return {unitId, signers, model: toSignatureModel(signers[0]), listSignersOn, listRecentSigners}
 }
 
+/**
+ * Lists whom a person may state as the signer, given the `signers` of the document's date. If Mukda does not know who held
+ * a position on that date, today's holder may already have held it, and is accepted.
+ */
+export async function listStatableSigners(signing: DocumentSigning, signers: DocumentSigner[], today: Day) {
+  const unknown = signers.flatMap(({name, lines}) => (name ? [] : lines.slice(-1)))
+  const present = unknown.length > 0 ? await signing.listSignersOn(today) : []
+  return [
+    ...signers,
+    ...present.filter(
+      ({name, capacity, lines}) => name && capacity === 'holder' && unknown.includes(lines.at(-1) ?? ''),
+    ),
+  ]
+}
+
 export const toSignatureModel = ({name, lines}: SignatureBlock): SignatureModel => ({
   signature: lines,
   signerName: name,

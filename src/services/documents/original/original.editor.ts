@@ -1,7 +1,7 @@
 // Describes the signed original of an archived document to the form that records and corrects a signature.
 
 import type {Caller, Deps, Tx} from '#core'
-import {type Message, newId, orNotFound, type Problem, Refusal, readJson} from '#lib'
+import {invalidField, type Message, newId, orNotFound, type Problem, Refusal, readJson} from '#lib'
 import {
   type SignatureEditor,
   type SignatureHandler,
@@ -158,6 +158,8 @@ async function saveOriginal(
     signer.lines && signer.lines !== JSON.stringify(block?.lines)
       ? {name: signer.signer ?? null, lines: readJson(signer.lines)}
       : null
+  if (block && signing && !newBlock && input.signer !== recordedSignerId && !('doneOn' in changes))
+    throw invalidField('signer', 'paperRecord.problem.sameSigner')
   const balance = Object.fromEntries(
     balanceNames.flatMap((name) => (input[name] === undefined ? [] : [[name, input[name]]])),
   )
@@ -189,7 +191,8 @@ async function saveOriginal(
   // The number and the signer each archive a further edition, which inherits what was saved above.
   await saveNumberInRecord(tx, deps, paper, input)
   if (!paper.row) {
-    if (signing && input.signer) await chooseDocumentSigner(tx, paper, {...signing, signers}, input.signer)
+    if (signing && signers.some(({id}) => id === input.signer) && input.signer)
+      await chooseDocumentSigner(tx, paper, {...signing, signers}, input.signer)
     if (document.recurringKind) await endCustomWording(tx, document.recurringKind, subjectId, record, signedOn)
   } else if (newBlock) {
     const last = isCopy ? undefined : await findLastEdition(tx.db, kind, subjectId)
@@ -254,7 +257,7 @@ export async function loadOriginalEditor(
         (await template?.readClosingBalance?.(deps.db, subjectId, periodTo < today ? periodTo : today))
       return {period, ...closing, signer: signing && (await proposeDocumentSigner(deps.db, paper, signing))}
     },
-    power: buildPaperSigningPolicy(paper),
+    power: buildPaperSigningPolicy(paper, deps.clock.today()),
     buildSignerWidget: () => buildDocumentSignerWidget(signing, block),
     findSigningDay: ({doneOn}) => doneOn ?? day ?? deps.clock.today(),
     listScans: (t) => scans.flatMap(({id, key}) => (id ? {id, name: t(key)} : [])),

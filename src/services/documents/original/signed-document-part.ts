@@ -11,6 +11,7 @@ import {
   type DocumentSigning,
   findActingSigner,
   isSameSignature,
+  listStatableSigners,
   recordedSignerId,
   type SignatureBlock,
 } from '../draft/signing.ts'
@@ -89,8 +90,10 @@ export function signedDocumentPart<R>(
   async function loadStatedSigner(record: R, input: Record<string, unknown>) {
     const isKept = input.signer === recordedSignerId && form.recorded?.(record)
     const day = isKept ? null : readDay(record, input)
-    const signers = day && input.signer ? await (await loadSigning(record))?.listSignersOn(day) : undefined
-    return signers && {signers, signer: signers.find(({id}) => id === input.signer)}
+    const signing = day && input.signer ? await loadSigning(record) : undefined
+    const signers =
+      day && signing && (await listStatableSigners(signing, await signing.listSignersOn(day), deps.clock.today()))
+    return signers ? {signers, signer: signers.find(({id}) => id === input.signer)} : undefined
   }
 
   return {

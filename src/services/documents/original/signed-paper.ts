@@ -3,8 +3,15 @@
 import type {Caller, Deps} from '#core'
 import {notFound, readJson} from '#lib'
 import type {SigningPolicy} from '#services/signatures'
+import type {Day} from '#thai'
 import type {DocumentAddress} from '../draft/draft.store.ts'
-import {type DocumentSigner, findSignatureOnNewDate, recordedSignerId, type SignatureBlock} from '../draft/signing.ts'
+import {
+  type DocumentSigner,
+  findSignatureOnNewDate,
+  listStatableSigners,
+  recordedSignerId,
+  type SignatureBlock,
+} from '../draft/signing.ts'
 import {hasSecrecyMark} from '../elements.ts'
 import {parseArchivedDocumentViewModel} from '../frozen-content.ts'
 import {listDocumentEditions, loadDocumentEdition, signedCopyKind} from '../issued.store.ts'
@@ -82,12 +89,12 @@ export async function loadSignedPaperTitle(deps: Deps, paper: SignedPaper): Prom
 }
 
 /** Lets those sign who had authority on the paper's date. The recorded signer stays, in the capacity of that date. */
-export const buildPaperSigningPolicy = ({signing, block}: SignedPaper): SigningPolicy | undefined =>
+export const buildPaperSigningPolicy = ({signing, block}: SignedPaper, today: Day): SigningPolicy | undefined =>
   signing && {
     isListOnly: true,
     allowsTypist: true,
     async holders(day) {
-      const signers = await signing.listSignersOn(day)
+      const signers = await listStatableSigners(signing, await signing.listSignersOn(day), today)
       const kept = block && findSignatureOnNewDate(block, signers)
       const choices: (SignatureBlock & Partial<DocumentSigner>)[] = [
         ...(kept ? [{...kept, id: recordedSignerId}] : []),

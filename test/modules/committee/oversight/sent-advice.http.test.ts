@@ -84,7 +84,7 @@ test('a letter names the officer who was chosen, whether it is drafted first or 
   const options = await readSignerOptions(t, secretary, `${project}/advice`)
   t.false(options.some(({value}) => value.startsWith('governor')))
   const signer = options.find(({help}) => help?.startsWith('เลขานุการ'))
-  for (const sent of [{letter, sentOn}, {}]) {
+  for (const sent of [{letter, sentOn}, {}] as Record<string, string>[]) {
     await postAcceptedForm(t, secretary, `${project}/advice`, {...advice, ...sent, signer: signer?.value ?? ''})
     const {id} = await deps.db
       .selectFrom('oversightLetter')

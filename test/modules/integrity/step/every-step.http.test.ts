@@ -69,7 +69,7 @@ for (const [name, story] of Object.entries(caseStepScenarios))
         onDay: `${Math.ceil((at + 1) / 2)}/11/2569`,
         letter: `${at + 1}/2569`,
         words: 'ตามเอกสาร',
-        signer: testSignerName,
+        ...(findDocketStepKind(kind)?.signed && {signer: testSignerName}),
       }
       const file = {...signedScanUpload, field: findDocketStepKind(kind)?.signed ? 'scans' : 'files'}
       const answer = await officer.upload(

@@ -35,7 +35,7 @@ test('a personnel order issued by the province is drafted, approved, numbered an
   const {fields} = (await hr.getJson(`${order}/issue`)).json().form
   const {signer} = await deps.db.selectFrom('signature').select('signer').executeTakeFirstOrThrow()
   t.is(fields.signedByName.value, signer)
-  t.regex(fields.signedByPost.value, /^ผู้ว่าราชการจังหวัด/)
+  t.regex(fields.signedByName.options[0].help, /^ผู้ว่าราชการจังหวัด/)
   const numbered = {manner: 'next', orderedOn: '15/1/2570', signedByName: 'นายก', signedByPost: 'ผู้ว่าราชการจังหวัด'}
   t.is((await hr.post(`${order}/issue`, {...numbered, version: String(version)})).status, 303)
   await applyOrders(deps, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)

@@ -87,7 +87,7 @@ export async function setUpCaseSignedOnPaper(t: ExecutionContext, steps: CaseSte
       onDay,
       letter: `${++number}/${Number(onDay.slice(0, 4)) + 543}`,
       words: 'ตามเอกสาร',
-      signer: testSignerName,
+      ...(findDocketStepKind(kind)?.signed && {signer: testSignerName}),
     }
     const fields = {
       ...(await readPrefilledFields(owner, path)),

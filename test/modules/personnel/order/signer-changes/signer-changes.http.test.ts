@@ -184,7 +184,7 @@ test('the user who verifies a paper signature can read the signer’s handwritte
   const {as, official, order, page, signOnPaper} = await proposedOrder(t)
   const typist = await as({roles: ['hr-officer'], officialId: official.id, name: 'นายสมชาย ใจดี'})
   await signOnPaper()
-  const typed = {signedByName: 'นายอำนาจ มาแทน', signerChanges: 'ตัดคำหลัง 26,000'}
+  const typed = {signedByName: 'นายอำนาจ มาแทน', signedByPost: 'ปลัดจังหวัด', signerChanges: 'ตัดคำหลัง 26,000'}
   const fields = {...(prefilledValues((await page(`${order}/issue`)).form) as Fields), ...typed}
   const sent = await typist.upload(`${order}/issue`, fields, scan)
   t.true(isAwaitingVerification(sent))
