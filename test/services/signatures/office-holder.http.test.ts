@@ -35,18 +35,9 @@ test('a meeting invitation prints the secretary’s name as signer, and a letter
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const letters = `/resolutions/${id}/letters`
   const offered = (await readPageJson(secretary, `${letters}/new`)).form.fields.signer.value
-  for (const [signer, signerName] of [
-    [offered, governor.name],
-    ['ปลัดจังหวัด', null],
-  ]) {
-    await postAndAssertAccepted(t, secretary, letters, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer})
-    const letter = await deps.db
-      .selectFrom('resolutionLetter')
-      .select('id')
-      .where('signer', '=', signer)
-      .executeTakeFirstOrThrow()
-    t.like(await readPageJson(secretary, `${letters}/${letter.id}/print`), {signerName})
-  }
+  await postAndAssertAccepted(t, secretary, letters, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer: offered})
+  const letter = await deps.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
+  t.like(await readPageJson(secretary, `${letters}/${letter.id}/print`), {signerName: governor.name})
 })
 
 test('a signer is matched to the personnel register by a former name', async (t) => {

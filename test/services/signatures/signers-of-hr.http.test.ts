@@ -78,7 +78,7 @@ const rows: Record<string, Row> = {
     async open({order, send, pen, clerk}) {
       const path = await order({}, clerk, '/personnel/orders')
       await pen(path, 'approve')
-      return (signedByName) => send(`${path}/issue`, {signedByName}, [])
+      return (signedByName) => send(`${path}/issue`, {signedByName, signedByPost: 'ปลัดจังหวัด'}, [])
     },
   },
   'a leave form': {

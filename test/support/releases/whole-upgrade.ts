@@ -41,9 +41,17 @@ export async function assertUpgradesWhole(t: ExecutionContext, format: ReleasedF
   // Formats 1 to 3 never ran on MySQL, so their data is loaded into MySQL from a backup.
   const viaBackup = isMysqlTestRun && format <= 3
   const old = viaBackup ? unpackReleasedDatabaseFile(t, format).embedded : await openReleasedDatabase(t, format)
-  const tables = (await readSchemaLines(old))
-    .map((line) => line.split(' ')[0] ?? '')
-    .filter((name) => !worked.has(name))
+  const all = (await readSchemaLines(old)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
+  // The rows of these tables moved into `signature` and `late_entry`, and kept their IDs.
+  const moved = all.filter((name) => name === 'paper_record' || name === 'signed_original')
+  const tables = all.filter((name) => !moved.includes(name))
+  const listIds = async (db: Deps['db'], names: string[]) => {
+    const found = await Array.fromAsync(names, (name) =>
+      sql<{id: string}>`select id from ${sql.table(name)}`.execute(db),
+    )
+    return new Set(found.flatMap(({rows}) => rows.map(({id}) => id)))
+  }
+  const movedIds = await listIds(old, moved)
   const counted = async (db: Deps['db']) => {
     const counts: Record<string, number> = {}
     for (const name of tables) {
@@ -65,6 +73,7 @@ export async function assertUpgradesWhole(t: ExecutionContext, format: ReleasedF
     [],
     'nothing is missing',
   )
+  t.deepEqual([...movedIds.difference(await listIds(db, ['signature', 'late_entry']))], [], 'no signature is missing')
   t.deepEqual(await db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
   disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
