@@ -44,7 +44,7 @@ const untold: Reasons = {
   'follows from the rule, repeats the form, or names a job':
     'ruleChange.keeper ruleChange.typed ruleChange.impactJobId',
   'repeats its event as a sentence for the overseers': 'alert.message',
-  'follows from the signer’s name and the register': 'paperRecord.unverified paperRecord.signerOffice',
+  'follows from the signer’s name and the register': 'signature.unverified signature.signerOffice',
   'is what the finding held before the step': 'followUp.wasReturned',
   'is logged as probationEvaluationNumber': 'probationEvaluation.number',
   'is told by their numbers': 'reportOrder.findingIds',
@@ -56,7 +56,9 @@ const untold: Reasons = {
   'is told when the change to the agreement is drafted': 'indicator.targets',
   'is told as the overall score; of an action, by what it demands': 'pmqaAssessment.marks dutyItem.more',
   'is told as the last day, which is the day before': 'committeeMember.endedOn',
-  'is told by the event of the signature': 'decisionStep.signature decisionStep.mandateId decisionStep.onPaper',
+  'is printed on the archived edition, or told by the event of the signature':
+    'signature.signer signature.capacity signature.lines decisionStep.signatureId',
+  'repeats the values of the text whose hash is told': 'decision.facts',
   'is told in words, together with others':
     'workingPaper.sample workingPaper.ledgerResults workingPaper.tickSheets ledgerResult.* officialEntry.details ' +
     'appraisalRound.probationResultsWeight appraisalRound.probationBehaviourWeight ' +
@@ -99,7 +101,8 @@ const untoldAtFirst: Reasons = {
     'crossReference.fromKind crossReference.toKind decision.matter engagementSample.size ' +
     'engagementSample.populationHash mandate.awaitsSecond ' +
     'officialEntry.deed personnelOrder.origin qualityAssessment.kind qualityAssessment.onPaper ' +
-    'decision.subject agendaItem.sourceSubject paperRecord.act ' +
+    'decision.subject agendaItem.sourceSubject lateEntry.act ' +
+    'signature.act signature.source signature.subject signature.fillsBlank ' +
     'resolution.members resolution.entitled resolution.present',
 }
 

@@ -211,7 +211,7 @@ const withoutSigner = [
  * Modules whose signers are tested elsewhere: HR's actions in signers-of-hr.http.test.ts, and signatures on an approval
  * route in the approval tests.
  */
-const elsewhere = ['personnel', 'performance', 'salary', 'development', 'decision']
+const elsewhere = ['personnel', 'performance', 'salary', 'development', 'decision', 'documents']
 
 test('every action recorded from paper has a signer test case, or has no signer', async (t) => {
   const modules = (await testDeps(t)).modules.filter(({name}) => !elsewhere.includes(name))

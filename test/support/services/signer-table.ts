@@ -67,7 +67,7 @@ export function declareSignerTests(test: TestFn, rows: readonly SignerTestCase[]
         t.is(sent.status, 422, why)
         // Accept any error text when the rejected signer is the person whom the document concerns, because some forms
         // have their own message for that case.
-        const expected = `href="#f-${field}">[^<]*${why === 'concerned' ? '' : refusal(why)}`
+        const expected = `href="#f-${field}(-0)?">[^<]*${why === 'concerned' ? '' : refusal(why)}`
         t.true(new RegExp(expected).test(sent.text), `${why}: ${extractFormErrors(sent.text)}`)
       }
       const sent = await send(signer)
