@@ -111,7 +111,7 @@ export {buildSignerCheckContext, pickBlock, toSignerColumns, verifySignature} fr
 export const signatures: Module = {
   name: 'signatures',
   pages: {
-    under: ['signatures', 'recorded-later'],
+    under: ['recorded-later', 'signatures'],
     read: async () => (await import('./signature.routes.ts')).signatureRoutes,
   },
   abilities({actor, allow, provinces}) {

@@ -43,7 +43,7 @@ export async function assertUpgradesWhole(t: ExecutionContext, format: ReleasedF
   const old = viaBackup ? unpackReleasedDatabaseFile(t, format).embedded : await openReleasedDatabase(t, format)
   const all = (await readSchemaLines(old)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
   // The rows of these tables moved into `signature` and `late_entry`, and kept their IDs.
-  const moved = all.filter((name) => name === 'paper_record' || name === 'signed_original')
+  const moved = all.filter((name) => ['paper_record', 'signed_original'].includes(name))
   const tables = all.filter((name) => !moved.includes(name))
   const listIds = async (db: Deps['db'], names: string[]) => {
     const found = await Array.fromAsync(names, (name) =>

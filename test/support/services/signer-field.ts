@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
 
-export type SignerOption = {value: string; label: string; help: string | null; selected: boolean}
+type SignerOption = {value: string; label: string; help: string | null; selected: boolean}
 
 /** Asserts that a form shows the signer field with one person preselected, and returns its options. */
 export async function readSignerOptions(t: ExecutionContext, client: Client, path: string, name = 'signer') {
