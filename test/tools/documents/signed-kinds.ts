@@ -21,6 +21,8 @@ export const hasStoredSignature = ({name}: DocumentSample): boolean =>
   [
     /^request-(?!.*-open$)|with-warning-open$/,
     /^(agreements|appraisal-rounds|damrongtham-links|personnel-certificates|integrity-gifts?(-policies)?)-one$/,
+    /^(audit-(annual-reports|charter|long-term-plans|plans|quality-assessments)|duties-privacy-disposals)-one$/,
+    /^audit-engagements-report$/,
     /^duties-(control|development|years)-|^decoration-list$|-new-days$|^order-special-pay-of/,
     /^step-(extended|grievance-decided|grounds-decided|manifest|screened)$/,
   ].some((pattern) => pattern.test(name))
