@@ -98,14 +98,14 @@ test('the approval follows a corrected and a withdrawn signature, and the archiv
   t.is((await record(request, {signer: governorId, outcome: 'approve', signedOn: '15/1/2570'}, chief)).status, 303)
   t.regex(await printed(), /\nอนุมัติ\s+\(นายวิชัย .*\)\s+ผู้ว่าราชการจังหวัดมุกดาหาร\s+วันที่ 15 มกราคม พ.ศ. 2570/)
   const before = await archived()
-  const stepId = (await readApprovalPage(chief, request)).steps[0].id
-  const signer = {signer: 'typed', signerName: 'นายมานะ แทนคุณ', signerCapacity: 'acting-for', signerPost: 'ปลัดจังหวัด'}
+  const [step] = (await readApprovalPage(chief, request)).steps
+  const signer = {signer: 'นายมานะ แทนคุณ', signerCapacity: 'acting-for', signerPost: 'ปลัดจังหวัด'}
   const correction = {...signer, reason: 'เลือกผิด', version: await versionOf(request)}
-  t.is((await chief.client.upload(`${request}/signers/${stepId}`, correction, sampleScanUpload)).status, 303)
+  t.is((await chief.client.upload(step.correct, correction, {...sampleScanUpload, field: 'scans'})).status, 303)
   t.regex(await printed(), /\(นายมานะ แทนคุณ\)\s+ปลัดจังหวัด รักษาราชการแทน\s+ผู้ว่าราชการจังหวัดมุกดาหาร/)
   t.notRegex(await printed(), /วิชัย/)
-  const withdrawal = {stepId, reason: 'ผิดเรื่อง', version: await versionOf(request)}
-  t.is((await chief.client.post(`${request}/mistake`, withdrawal)).status, 303)
+  const withdrawal = {reason: 'ผิดเรื่อง', version: await versionOf(request)}
+  t.is((await chief.client.post(step.withdraw, withdrawal)).status, 303)
   t.notRegex(await printed(), /มานะ|วิชัย/)
   t.deepEqual(await archived(), before)
 })
@@ -116,8 +116,8 @@ test('after a withdrawn approval, a later request’s approval of the same text 
   const propose = () => postAndAssertAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   const first = await propose()
   t.is((await record(first, {signer: governorId, outcome: 'approve', signedOn: '15/1/2570'}, chief)).status, 303)
-  const stepId = (await readApprovalPage(chief, first)).steps[0].id
-  await postAndAssertAccepted(t, chief, `${first}/mistake`, {stepId, reason: 'ผิดเรื่อง', version: await versionOf(first)})
+  const [step] = (await readApprovalPage(chief, first)).steps
+  await postAndAssertAccepted(t, chief, step.withdraw, {reason: 'ผิดเรื่อง', version: await versionOf(first)})
   await postAndAssertAccepted(t, chief, `${first}/recall`, {reason: 'เสนอใหม่', version: await versionOf(first)})
   const successor = await staff('governor', 'นายมานะ แทนคุณ')
   await postAndAssertAccepted(t, successor, `${await propose()}/signature`, {outcome: 'approve', version: '1'})

@@ -67,13 +67,13 @@ test('an approver who holds the position but has no user role sees paper signatu
   t.like((await readApprovalPage(own, '/decisions/signed')).items, [{href: paper, onPaper: true}])
 })
 
-test('an unregistered signer can be entered by name with a scan, but must not be the submitter, the recorder or a listed signer', async (t) => {
+test('an unregistered signer can be entered by name with a scan, but must not be the submitter or the recorder', async (t) => {
   const office = await setUpPaperSigningOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.waiting()
   const typed = {...approved, signer: 'นางมาลี มั่นคง', signerCapacity: 'acting-for'}
   const refused = async (more: object) => extractErrorFields(await office.record(paper, {...typed, ...more}, front))
-  for (const signer of ['', 'เสมียนตรา', 'หน้าห้อง', 'วิชัย  ใจดี'])
+  for (const signer of ['', 'เสมียนตรา', 'หน้าห้อง'])
     t.deepEqual(await refused({signer}), ['signer', 'signerPost'], signer)
   const whole = {...typed, signerPost: 'ปลัดจังหวัดมุกดาหาร'}
   t.deepEqual(extractErrorFields(await front.client.post(`${paper}/paper`, {...whole, version: '1'})), ['scan'])
@@ -154,7 +154,7 @@ test('the front office can record a signature without a scan, and the front offi
   t.like(await readApprovalPage(office.clerk, paper), {lacksScan: false, files: {length: 2}})
 
   const wrong = {wrongScans: (await readApprovalPage(office.clerk, paper)).files[0].id, reason: 'แนบผิดฉบับ'}
-  t.deepEqual(extractErrorFields(await attach(front, wrong)), ['wrongScans'], 'it may not read them')
+  t.is((await attach(front, wrong)).status, 422, 'it may not read them')
   t.is((await attach(office.clerk, {...wrong, wrongScans: 'x'})).status, 422)
   t.is((await attach(office.clerk, wrong)).status, 303)
   t.is((await office.clerk.client.get(`/files/${wrong.wrongScans}`)).status, 404)

@@ -76,7 +76,7 @@ test('a paper signer must have had authority on the signing date, including unde
   for (const day of ['10/1/2570', '14/1/2570']) {
     const refused = await on(day)
     t.is(refused.status, 422, day)
-    t.regex(refused.text, /ไม่มีอำนาจลงนามเรื่องนี้ในวันดังกล่าว/)
+    t.regex(refused.text, /ไม่มีอำนาจลงนามเอกสารนี้ในวันดังกล่าว/)
   }
   t.is((await on('11/1/2570', ended)).status, 422)
   t.is((await on('15/1/2570', ended)).status, 422, 'ended on this day')

@@ -44,5 +44,5 @@ test('a submitter needs a scan to record the decision on their own request, and 
   const theirs = await office.proposed({by: acting})
   const penned = await postPaperSignature(office, front, theirs, {outcome: 'approve', signer: acting, signedOn})
   t.is(penned.status, 422)
-  t.regex(penned.text, /ไม่มีอำนาจลงนามเรื่องนี้ในวันดังกล่าว/)
+  t.regex(penned.text, /ไม่มีอำนาจลงนามเอกสารนี้ในวันดังกล่าว/)
 })

@@ -25,7 +25,7 @@ export const servicesCorrections: Record<string, TableCorrectionMethod> = {
   monday_wish: ['/monday/mail'],
   notice_choice: ['/account/notices'],
   paper_comparison: ['/recorded-later/comparisons/:id/withdrawal'],
-  late_entry: ['/signatures/:id/correction'],
+  late_entry: {derived: 'It follows from a past date in a form, and must not be taken back.'},
   signature: ['/signatures/:id/correction', '/signatures/:id/withdrawal', '/decisions/:id/number'],
   register: ['/registers/:id/standing'],
   register_kind: ['/registers/:id/name'],
