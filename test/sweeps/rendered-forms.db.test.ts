@@ -49,6 +49,9 @@ const keepers = /^(chief-auditor|hr-head|centre-head|secretary|control-secretary
 
 async function crawlExample(t: ExecutionContext) {
   const deps = await createSeededTestDeps(t, exampleProvince)
+  // The first download of a copy of personal data changes its request. The crawler would otherwise make that download,
+  // and the forms of the request that it had collected until then would be out of date.
+  await deps.db.updateTable('dataRequest').set({copiedOn: deps.clock.today()}).where('state', '=', 'granted').execute()
   deps.modules = [...deps.modules, probing(await loadModuleRoutes(deps))]
   const figures = watchNumbersInTemplateConditions(deps)
   const nobody = await serve(t, deps)
