@@ -95,9 +95,9 @@ export const buildPaperSigningPolicy = ({signing, block}: SignedPaper, today: Da
     allowsTypist: true,
     async holders(day) {
       const signers = await listStatableSigners(signing, await signing.listSignersOn(day), today)
-      const kept = block && findSignatureOnNewDate(block, signers)
+      const recordedSigner = block && findSignatureOnNewDate(block, signers)
       const choices: (SignatureBlock & Partial<DocumentSigner>)[] = [
-        ...(kept ? [{...kept, id: recordedSignerId}] : []),
+        ...(recordedSigner ? [{...recordedSigner, id: recordedSignerId}] : []),
         ...signers,
       ]
       return choices.map((each) => ({...each, name: each.name ?? '', choice: each.id ?? '', id: each.personId ?? null}))
