@@ -8,7 +8,7 @@ export const documents: DocumentDeclarations = {
   'personnel-order': {
     approval: async () => (await import('./order/paper/paper.proposal.ts')).orderApprovalKind,
     template: async () => (await import('./order/paper/paper.page.ts')).orderDocumentTemplate,
-    paper: {'order-signed': async () => (await import('./order/signer.actions.ts')).orderSignatureOnPaperHandler},
+    paper: {'order-signed': async () => (await import('./order/signer-correction.actions.ts')).orderSignatureHandler},
     paperForm: {label: 'order.paperForm', href: '/personnel/orders/recorded/new', permission: ['draft', 'Order']},
     waiting: listOrdersToNumber,
     awaitedBy: {

@@ -25,7 +25,7 @@ import type {
 } from '#services/documents'
 import type {DocumentInterestedParties, SignerCheckContext} from '#services/signatures'
 import {type Day, type Lang, parseTextIntoBlocks} from '#thai'
-import type {Fact} from '#web'
+import type {Fact, LabelledDerivedValue} from '#web'
 import type {RequestFacts} from './facts.ts'
 import type {RecordNumbering} from './record-numbering.ts'
 
@@ -318,6 +318,15 @@ export type ApprovalKind = {
    * @throws Refusal conflict if a later action cannot be undone
    */
   reopen?(tx: Tx, subjectId: string): Promise<void>
+  /** Returns a message key if the record has reached a step that cannot be undone. No withdrawal is then offered. */
+  findReopeningProblem?(db: Reader, subjectId: string): Promise<string | null>
+  /** Lets the submitting office correct the date of an approval on paper, for a record that cannot be reopened. */
+  signatureDate?: {
+    /** @throws Refusal invalid at `doneOn` */
+    correct(tx: Tx, subjectId: string, correction: {on: Day; reason: string}, deps: Deps): Promise<void>
+    /** Lists the values that are derived from the date. */
+    follows(db: Reader, subjectId: string, t: Translate): Promise<LabelledDerivedValue[]>
+  }
   /**
    * Follows a corrected signer of an approved request. Implement this if `ended` checks or copies the signer, or if the
    * signature is archived in a document other than `printed`.

@@ -98,7 +98,7 @@ export {
   requestDocumentName,
 } from './request-wording.ts'
 export {findFormToAdvanceApproval, findFormToCorrectSignature, findPendingSignatureForm} from './resolving-forms.ts'
-export {correctPaperSignatureDate, findPaperApprovalStep} from './signed-day.actions.ts'
+export {findPaperApprovalStep} from './signature-withdrawal.actions.ts'
 export {buildApprovalScanNotes} from './signed-original.ts'
 export {listPartySignatures, type PartySignature} from './signed-sides.ts'
 export {copyPaperApprovalToNewRequest, withdrawPaperApproval} from './signer-changes.actions.ts'

@@ -7,7 +7,7 @@ import {hasDeparted} from '#services/accounts'
 import type {DocumentNote} from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
 import {loadTimeline, selectReadableIds} from '#services/history'
-import {comparisonPanels, findSigningAuthority} from '#services/signatures'
+import {comparisonPanels, findSigningAuthority, listWithdrawnScanIds, type SigningAuthority} from '#services/signatures'
 import {
   type Ctx,
   callout,
@@ -35,11 +35,12 @@ import {
 } from './decision.ts'
 import {listWaitingRequests} from './inbox.store.ts'
 import {loadRedactedApprovalSteps} from './remarks.ts'
-import {listStepSigners} from './request-signer.ts'
+import {excludeBarredDelegates, listStepSigners} from './request-signer.ts'
 import {loadApprovalRequestWarnings} from './request-warnings.ts'
 import {isSecretRequest, redactRequestForUser} from './secret-request.ts'
-import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
+import {findReopeningProblem, listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
+import type {DecisionStepTable} from './tables.ts'
 import {toWarningLines} from './warning-lines.ts'
 
 export const approvalRequestViewPath = 'approvals/paper/show'
@@ -109,6 +110,23 @@ async function panelsBeside(
   return doubt ? [{view: 'partials/callout', model: callout('info', null, doubt)}, ...panels] : panels
 }
 
+/** Returns the key of the message that says why somebody with the permission cannot sign a step, or null. */
+async function findSigningObstacle(deps: Deps, step: DecisionStepTable, signer: SigningAuthority) {
+  if (await hasDeparted(deps, deps.db, signer, deps.clock.today())) return 'decision.problem.departed'
+  const allowed = await excludeBarredDelegates(deps, deps.db, step, [signer])
+  return allowed.length === 0 ? 'decision.problem.delegateOfDelegate' : null
+}
+
+/** Lists a request's scans. The name of a scan says so if its signature was withdrawn. */
+async function listRequestScans(ctx: Ctx, deps: Deps, id: string) {
+  const t = translatorFor(ctx)
+  const files = await listFileViewsForUser(deps, ctx.state.caller.ability, {subject: 'Decision', id}, t)
+  const withdrawn = files.length > 0 ? await listWithdrawnScanIds(deps.db, id) : []
+  return files.map((file) =>
+    withdrawn.includes(file.id) ? {...file, name: t('decision.withdrawal.scan', {name: file.name})} : file,
+  )
+}
+
 export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: VisibleDecision, formState: FormState) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
@@ -116,8 +134,9 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
   const step = currentStep(steps)
   const today = deps.clock.today()
   const entitled = step ? await findSigningAuthority(deps, deps.db, caller.actor, step) : null
-  const isDeparted = entitled !== null && (await hasDeparted(deps, deps.db, entitled, today))
-  const mine = isDeparted ? null : entitled
+  const obstacle = step && entitled && (await findSigningObstacle(deps, step, entitled))
+  const mine = obstacle ? null : entitled
+  const withdrawable = listWithdrawableSignatures(caller.ability, decision, steps)
   const next = entitled ? undefined : (await listWaitingRequests(deps.db, caller.ability, null))[0]
   const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
   const subjects = kind && selectReadableIds(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
@@ -129,7 +148,9 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
     {
       decision: await redactRequestForUser(deps, caller.ability, decision),
       steps,
-      able: step ? await listStepSigners(deps, deps.db, step, today) : [],
+      able: step
+        ? await excludeBarredDelegates(deps, deps.db, step, await listStepSigners(deps, deps.db, step, today))
+        : [],
       mine,
       next: next ? {title: next.title, href: decisionPath(next.id)} : null,
       may: {
@@ -138,7 +159,7 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
         correct: steps.filter(
           (each) => each.act === requestSignedAct && canRecordPaperSignature(caller.ability, decision, each),
         ),
-        withdraw: listWithdrawableSignatures(caller.ability, decision, steps),
+        withdraw: withdrawable.length > 0 && (await findReopeningProblem(deps, deps.db, decision)) ? [] : withdrawable,
       },
       kindLabel: kind ? t(kind.label) : decision.matter,
       wordsHelp: kind?.remarks?.help,
@@ -146,9 +167,7 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
         kind && subjects && (await isRequestForAnyOfRecords(deps.db, decision.id, subjects))
           ? kind.href(decision.subjectId)
           : null,
-      files: decision.readable
-        ? await listFileViewsForUser(deps, caller.ability, {subject: 'Decision', id: decision.id}, t)
-        : [],
+      files: decision.readable ? await listRequestScans(ctx, deps, decision.id) : [],
       panels: kind && decision.state === 'open' ? await panelsBeside(ctx, deps, kind, decision, doubt) : [],
       since: await listPostDecisionNotes(ctx, deps, decision),
       history: await loadTimeline(deps, caller, 'Decision', decision.id, lang),
@@ -167,7 +186,7 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
   const warnings = items.length > 0 ? {tone: 'attention', title: t('decision.warnings.title'), text: null, items} : null
   const signer = mine ? `&signer=${mine.accountId}` : ''
   const toSign = step && kind?.toSign && page.print ? `${page.print}?part=document${signer}` : null
-  const refused = isDeparted ? callout('attention', null, t('decision.problem.departed')) : page.refused
+  const refused = obstacle ? callout('attention', null, t(obstacle)) : page.refused
   const annex = step && kind?.separateAnnex?.(caller.ability, decision.subjectId)
   const separateAnnex = annex ? {...annex, label: t(annex.label)} : null
   const needsSummary = lang === 'en' && decision.readable && decision.state === 'open'

@@ -106,8 +106,13 @@ export async function listExpectedSigners(
 }
 
 /** Leaves out the delegates if the step decides a request that a delegate cannot approve. */
-export async function excludeBarredDelegates(deps: SignerDeps, db: Reader, step: DecisionStepTable, signers: Signer[]) {
-  const {barsDelegates} = await loadApprovalKind(deps.modules, step.matter)
+export async function excludeBarredDelegates<Offered extends Pick<Signer, 'capacity'>>(
+  deps: SignerDeps,
+  db: Reader,
+  step: DecisionStepTable,
+  signers: Offered[],
+) {
+  const barsDelegates = (await loadApprovalKinds(deps.modules)).get(step.matter)?.barsDelegates
   const request = barsDelegates && step.kind === 'decision' && (await decisionById(db, step.decisionId))
   const isBarred = request && (await barsDelegates(db, request.subjectId))
   return isBarred ? signers.filter(({capacity}) => capacity !== 'delegated') : signers

@@ -1,16 +1,23 @@
 // Withdraws a signature that was wrongly recorded from paper, so that it can be recorded again correctly.
 
-import type {Ability, Deps, Tx} from '#core'
+import type {Ability, Deps, Reader, Tx} from '#core'
 import {conflict} from '#lib'
 import {withdrawSignatures} from '#services/signatures'
 import {
   deleteLaterApprovalRounds,
+  findVisibleDecision,
   listDecisionSteps,
   listRecordDecisions,
   updateDecision,
   updateDecisionStep,
 } from './decision.store.ts'
-import {canRecordPaperSignature, isSuccessfulDecisionState, loadApprovalKind, requestSignedAct} from './decision.ts'
+import {
+  canRecordPaperSignature,
+  isSuccessfulDecisionState,
+  loadApprovalKind,
+  loadApprovalKinds,
+  requestSignedAct,
+} from './decision.ts'
 import {findRequestTextDifferences} from './differences.ts'
 import {registerApprovedOriginal} from './signed-original.ts'
 import {buildDecisionEvent, unsignedStepColumns} from './steps.ts'
@@ -32,6 +39,27 @@ export function listWithdrawableSignatures(
       (step) => !step.onPaper || step.act !== requestSignedAct || !canRecordPaperSignature(ability, decision, step),
     ) + 1,
   )
+}
+
+/** Finds the step that approved a request, provided that it was signed on paper and the user may record it. */
+export const findPaperApprovalStep = async (db: Reader, ability: Ability, decision: DecisionTable | undefined) =>
+  decision?.state === 'approved'
+    ? listWithdrawableSignatures(
+        ability,
+        (await findVisibleDecision(db, ability, decision.id)) ?? decision,
+        await listDecisionSteps(db, decision.id),
+      ).at(-1)
+    : undefined
+
+/** Returns the key of the message that says why a decided request can never be reopened, or null. */
+export async function findReopeningProblem({modules}: Deps, db: Reader, decision: DecisionTable) {
+  const {id, matter, state, subject, subjectId} = decision
+  if (state === 'open') return null
+  const [latest] = await listRecordDecisions(db, subject, subjectId)
+  if (latest?.id !== id) return 'decision.problem.proposedAgain'
+  const kind = (await loadApprovalKinds(modules)).get(matter)
+  if (!kind?.reopen) return 'decision.problem.tookEffect'
+  return (await kind.findReopeningProblem?.(db, subjectId)) ?? null
 }
 
 /**
@@ -71,12 +99,9 @@ export async function withdrawStepSignature(
 }
 
 async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
-  const {id, matter, subject, subjectId} = decision
-  const {reopen} = await loadApprovalKind(deps.modules, matter)
-  const [latest] = await listRecordDecisions(tx.db, subject, subjectId)
-  if (latest?.id !== id) throw conflict('decision.problem.proposedAgain')
-  if (!reopen) throw conflict('decision.problem.tookEffect')
-  await reopen(tx, subjectId)
+  const problem = await findReopeningProblem(deps, tx.db, decision)
+  if (problem) throw conflict(problem)
+  await (await loadApprovalKind(deps.modules, decision.matter)).reopen?.(tx, decision.subjectId)
   if (isSuccessfulDecisionState(decision.state))
     return registerApprovedOriginal(tx, deps, decision, {letter: null, signerChanges: null})
   // Refuse if the record was edited after its approval request was returned or rejected. Otherwise, entering the

@@ -19,7 +19,7 @@ import {currentStep, loadApprovalKind, parseNamesAtSubmission} from './decision.
 import {type PaperSignatureInput, recordPaperSignatures} from './on-paper.actions.ts'
 import {loadRequestConflictsOfInterest} from './paper-signature.ts'
 import {isSecretRequest} from './secret-request.ts'
-import {findPaperApprovalStep} from './signed-day.actions.ts'
+import {findPaperApprovalStep} from './signature-withdrawal.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
 import {buildDecisionEvent} from './steps.ts'
 import type {DecisionStepTable} from './tables.ts'

@@ -1,5 +1,6 @@
 // Describes the signature of an approval step to the forms that correct and withdraw a signature. A correction changes
-// the signer and the scans. The outcome and its date have had effects, so they are withdrawn and recorded again.
+// the signer and the scans. The outcome and its date have had effects, so they are withdrawn and recorded again, unless
+// the type of request can follow a corrected date.
 import {type Caller, type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, forbidden, invalidField, orNotFound, type Problem} from '#lib'
 import {readSignatureLines, replaceArchivedSignature} from '#services/documents'
@@ -16,8 +17,10 @@ import {
   type SignatureHandler,
   type SignatureTable,
   saveCorrection,
+  signedPaperFieldOptions,
   updateSignature,
 } from '#services/signatures'
+import {field} from '#web'
 import {buildFieldError} from '#web/fields'
 import {assertOtherSide} from './apply-signature.ts'
 import {
@@ -41,7 +44,11 @@ import {storeRequestScan} from './on-paper.actions.ts'
 import {checkStepSigner, loadRequestConflictsOfInterest, loadStepSigningPolicy} from './paper-signature.ts'
 import {maskRequestReason} from './remarks.ts'
 import {listStepSigners} from './request-signer.ts'
-import {listWithdrawableSignatures, withdrawStepSignature} from './signature-withdrawal.actions.ts'
+import {
+  findReopeningProblem,
+  listWithdrawableSignatures,
+  withdrawStepSignature,
+} from './signature-withdrawal.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
@@ -109,14 +116,17 @@ async function loadStepEditor(deps: Deps, {actor, ability}: Caller, stored: Sign
   const listed = signers.find(
     (each) => each.id === signature.signerId && JSON.stringify(each.lines) === signature.lines,
   )
+  const isWithdrawable = listWithdrawableSignatures(ability, decision, steps).includes(step)
+  const isOwnApproval = isWithdrawable && decision.isOwn && decision.state === 'approved' && step.outcome === 'approve'
+  const dating = isOwnApproval ? (await loadApprovalKinds(deps.modules)).get(decision.matter)?.signatureDate : undefined
   const values = {
     signer: listed?.choice ?? signature.signer,
     ...readStatedCapacity(listed ? [] : readSignatureLines(signature.lines ?? '[]')),
+    ...(dating && {doneOn: signature.doneOn}),
   }
   const files = decision.readable
     ? await listFileViewsForUser(deps, ability, {subject: 'Decision', id}, translator('th'))
     : []
-  const isWithdrawable = listWithdrawableSignatures(ability, decision, steps).includes(step)
 
   async function lock(tx: Tx) {
     const locked = await lockVisibleDecision(tx, id)
@@ -137,11 +147,17 @@ async function loadStepEditor(deps: Deps, {actor, ability}: Caller, stored: Sign
       }
     },
     values: power ? values : {},
+    fields: dating ? {doneOn: field.date(signedPaperFieldOptions.date)} : {},
+    follows: async (reader, t) => (await dating?.follows(reader, decision.subjectId, t)) ?? [],
     power,
     buildSignerWidget: async () => buildSignerWidget(signers, true),
     listScans: () => files.filter(({href}) => href),
     async check({scans = [], wrongScans = [], ...input}) {
       const problems: Problem[] = []
+      const doneOn = input.doneOn ?? signature.doneOn
+      const day = step.sinceOn ?? decision.proposedOn
+      if (doneOn !== signature.doneOn && doneOn < day)
+        problems.push(buildFieldError('doneOn', 'decision.problem.beforeProposal', {day}))
       if (wrongScans.length > 0 && hasInterestInDocument(actor, {concerned: stake.concerned ?? []}))
         problems.push(buildFieldError('wrongScans', 'decision.problem.ownScan'))
       const remaining = parseScanIds(signature).filter((each) => !wrongScans.includes(each))
@@ -152,7 +168,7 @@ async function loadStepEditor(deps: Deps, {actor, ability}: Caller, stored: Sign
           ability,
           {decision, step, power},
           {...input, signer: input.signer},
-          signature.doneOn,
+          doneOn,
         )
         problems.push(...checked.problems)
         needsScan ||=
@@ -164,26 +180,25 @@ async function loadStepEditor(deps: Deps, {actor, ability}: Caller, stored: Sign
       ]
     },
     async save(tx, changes, input) {
-      await updateDecision(tx.db, await lock(tx), {})
+      const on = changes.doneOn
+      await updateDecision(tx.db, await lock(tx), on ? {closedOn: on} : {})
       const reason = input.reason && (await maskRequestReason(tx, deps, decision, input.reason))
       await removeScans(tx, 'Decision', id, {...input, reason})
       const added = await Array.fromAsync(input.scans, (scan) => storeRequestScan(tx, deps, decision, scan))
       const isNewSigner =
         changes.lines !== undefined && (changes.lines !== signature.lines || changes.signerId !== signature.signerId)
-      if (!isNewSigner && added.length + input.wrongScans.length === 0)
+      if (!isNewSigner && !on && added.length + input.wrongScans.length === 0)
         throw invalidField('signer', 'paperRecord.problem.sameSigner')
       await saveCorrection(tx, signature, changes, {...input, added, reason})
-      if (isNewSigner)
-        await followSigner(tx, deps, decision, step, {...signature, ...changes, doneOn: signature.doneOn}, reason ?? '')
+      const corrected = {...signature, ...changes, doneOn: on ?? signature.doneOn}
+      if (isNewSigner) await followSigner(tx, deps, decision, step, corrected, reason ?? '')
+      if (on) await dating?.correct(tx, decision.subjectId, {on, reason: reason ?? ''}, deps)
     },
     ...((isWithdrawable || signature.withdrawnOn) && {
       withdrawal: {
         lead: 'decision.withdrawal.lead',
         next: `${decisionPath(id)}/paper`,
-        async requireOpen() {
-          const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
-          if (decision.state !== 'open' && !kind?.reopen) throw conflict('decision.problem.tookEffect')
-        },
+        findProblem: () => findReopeningProblem(deps, db, decision),
         run: async (tx, reason) => withdrawStepSignature(tx, deps, await lock(tx), step, reason),
       },
     }),

@@ -1,6 +1,5 @@
 // Checks and stores the correction of a signature, whichever paper bears it.
 
-import {isDeepStrictEqual} from 'node:util'
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, type Problem, pluckIds} from '#lib'
 import type {Day} from '#thai'
@@ -95,7 +94,12 @@ export async function saveCorrection(
   const isRestated = (after.doneOn ?? '') < (before.doneOn ?? '') || after.signer !== before.signer
   const scans = await replaceScanIds(tx, before, {added, wrongScans})
   await updateSignature(tx.db, before, {...changes, ...(isRestated && stampRecording(tx)), scans})
-  const fields = {before: toPaperEventFields(before), after: toPaperEventFields(after)}
-  if (after.lines !== before.lines || !isDeepStrictEqual(fields.before, fields.after))
-    tx.record({...buildSignatureEvent('corrected', before), ...fields, ...(reason && {reason})})
+  const was = toPaperEventFields(before)
+  const is = toPaperEventFields(after)
+  const changed = (Object.keys(is) as (keyof typeof is)[]).filter((name) => was[name] !== is[name])
+  if (after.lines === before.lines && changed.length === 0) return
+  const pick = (fields: typeof is) => Object.fromEntries(changed.map((name) => [name, fields[name]]))
+  // The signer's name tells which of a record's signatures was corrected.
+  const fields = {before: pick(was), after: {paperSigner: is.paperSigner, ...pick(is)}}
+  tx.record({...buildSignatureEvent('corrected', before), ...fields, ...(reason && {reason})})
 }

@@ -39,6 +39,7 @@ export {
   insertSignature,
   listPaperEntries,
   listPaperSignatures,
+  listWithdrawnScanIds,
   selectPaperSignatures,
   signatureById,
   stampRecording,

@@ -56,8 +56,8 @@ export type SignatureEditor = {
     lead: string
     /** The page to go to afterwards, if it is not `href`. */
     next?: string
-    /** @throws Refusal conflict if the signature can no longer be withdrawn */
-    requireOpen?(): Promise<void> | void
+    /** Returns the key of the message that says why the signature can no longer be withdrawn, or null. */
+    findProblem?(): Promise<string | null>
     run(tx: Tx, reason: string): Promise<void>
   }
 }

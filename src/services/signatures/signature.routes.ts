@@ -120,12 +120,13 @@ export function addSignatureForm(router: Routes, deps: Deps, path: string, loadE
     suggest: (editor, ctx) => editor.suggest?.(ctx),
     async page({signature, about, callout, withdrawal}, t) {
       const items = [{text: t('paperRecord.panel.withdraw'), href: `${signaturePath(signature?.id ?? '')}/withdrawal`}]
-      const toWithdraw = withdrawal && {tone: 'info', title: t('paperRecord.withdrawal.offer'), text: null, items}
+      const isOffered = withdrawal && !(await withdrawal.findProblem?.())
+      const toWithdraw = isOffered ? {tone: 'info', title: t('paperRecord.withdrawal.offer'), text: null, items} : null
       const key = signature ? 'paperRecord.form.correction' : 'paperRecord.form.record'
       return {
         title: t(`${key}.title`),
         lead: t(`${key}.lead`, {about}),
-        callout: (await callout?.(t)) ?? toWithdraw ?? null,
+        callout: (await callout?.(t)) ?? toWithdraw,
       }
     },
     async check(partial, editor, ctx) {
@@ -156,7 +157,8 @@ export const signatureRoutes: PageRouteRegistrar = (router, deps) => {
     path: `${signaturePath(':id')}/withdrawal`,
     async requireOpen(editor) {
       shared.requireOpen(editor)
-      await editor.withdrawal?.requireOpen?.()
+      const problem = await editor.withdrawal?.findProblem?.()
+      if (problem) throw conflict(problem)
     },
     fields: {reason: correctionReason},
     page: ({withdrawal, about}, t) => ({grave: true, lead: t(withdrawal?.lead ?? '', {about})}),

@@ -1,5 +1,5 @@
 import {cachedQuery, lockRow, type Reader, rowById, type Tx, updateRow, type Writer} from '#core'
-import {newId} from '#lib'
+import {newId, readJson} from '#lib'
 import type {Day} from '#thai'
 import type {SignatureTable} from './tables.ts'
 
@@ -76,6 +76,17 @@ export const findLatestPaperEntry = (db: Reader, record: {subject: string; id: s
 /** Lists the signatures that have a scan. One paper can cover several records, steps or editions. */
 export const listSignaturesWithScan = (db: Reader, fileId: string) =>
   selectSignatures(db).where('scans', 'like', `%"${fileId}"%`).execute()
+
+/** Lists the scans of a record or request that belong only to withdrawn signatures. */
+export async function listWithdrawnScanIds(db: Reader, subjectId: string): Promise<string[]> {
+  const rows = await db
+    .selectFrom('signature')
+    .select(['scans', 'withdrawnOn'])
+    .where('subjectId', '=', subjectId)
+    .execute()
+  const current = rows.flatMap(({scans, withdrawnOn}) => (withdrawnOn ? [] : readJson(scans)))
+  return rows.flatMap(({scans}) => readJson(scans)).filter((id) => !current.includes(id))
+}
 
 /** Lists the signatures from paper on these records that name a signer and are not withdrawn. */
 export const listPaperSignatures = (db: Reader, subjectIds: string[]) =>

@@ -88,11 +88,11 @@ export type SignatureHandler = {
    */
   follows?(db: Reader, entry: DatedSignature, t: Translate): Promise<LabelledDerivedValue[]>
   /**
-   * Describes how a stored signature is corrected and withdrawn, in place of `mayKeep` and the hooks after it. Only the
-   * services for approval requests and archived documents need this.
+   * Describes how a stored signature is corrected and withdrawn, in place of `mayKeep` and the hooks after it. It is needed
+   * for a signature that is not of the source `entry`.
    * @throws Refusal not-found, forbidden
    */
-  loadEditor?(deps: Deps, caller: Caller, signature: SignatureTable): Promise<SignatureEditor>
+  loadEditor?(deps: Deps, caller: Caller, signature: SignatureTable): Promise<SignatureEditor> | undefined
 }
 
 export const findSignatureHandler = (modules: readonly Module[], act: string): Promise<SignatureHandler> | undefined =>

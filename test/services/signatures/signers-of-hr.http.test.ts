@@ -156,10 +156,12 @@ const rows: Record<string, Row> = {
   },
   'the corrected receiver above the province': {
     ...outside,
+    field: 'signer',
     async open(office) {
       const path = await halfSigned(office)
       await office.send(path, {receiverName: 'นายพิมพ์ ผิดไป', signedOn: '25/1/2570'}, [])
-      return (receiverName) => office.send(`${path}/correction`, {receiverName, reason}, [])
+      const {location} = await office.hr.client.get(`${path}/correction`)
+      return (signer) => office.send(location!, {signer, reason}, [])
     },
   },
   'an agency’s report': {

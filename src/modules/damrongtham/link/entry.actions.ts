@@ -1,6 +1,5 @@
 import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField} from '#lib'
-import {correctPaperSignatureDate, findPaperApprovalStep, listRecordDecisions} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {attachUploads, filesOfRecord} from '#services/files'
 import {listPaperEntries} from '#services/signatures'
@@ -36,7 +35,6 @@ import {
 import {isActiveReferral, isImportedReferral, isSameRecipient, referralEntrySubject, referralSubject} from './link.ts'
 import {addReferralEntry, lockReferral, recallReferralApprovalRequest, refreshMatterState} from './lock.ts'
 import {buildSentReferralColumns, deriveReferralChanges, deriveReferralProgress} from './progress.ts'
-import {referralRemarksPolicy} from './remarks.ts'
 import {reassignClosedAgencyReferrals} from './sync.ts'
 import type {ReferralEntryTable, ReferralEntryTypeName, ReferralTable} from './tables.ts'
 
@@ -218,26 +216,22 @@ export const referralEntryCorrection = referralEntries.correction({
 })
 
 /**
- * Corrects the signature date of a referral letter that was signed on paper, and recalculates its deadlines.
- * @throws Refusal forbidden; conflict; invalid at `signedOn`
+ * Follows the corrected date of a referral letter that was signed on paper, and recalculates its deadlines.
+ * @throws Refusal forbidden; invalid at `doneOn`
  */
-export const referralSignatureDateCorrection = referralEntity.correction({
-  async lock(tx, id, version) {
-    const {link} = await lockUnchangedLink(tx, id, version)
-    tx.require('edit', referralSubject, link)
-    return link
-  },
-  async apply(tx, link, {signedOn, reason: typed}: ReasonOnlyInput & {signedOn: Day}, {deps}) {
-    const [paper] = await listRecordDecisions(tx.db, referralSubject, link.id)
-    if (!paper || !(await findPaperApprovalStep(tx.db, tx.ability, paper))) throw conflict('link.problem.notByPen')
-    const reason = (await referralRemarksPolicy.filter({db: tx.db, keys: deps.keys}, tx.ability, link.id)).mask(typed)
-    await correctPaperSignatureDate(tx, deps, paper.id, signedOn, reason)
-    const earlier = (await listReferralEntries(tx.db, [link.id])).findLast(
-      ({kind, onDay}) => isReferralEntryTypeName(kind) && referralEntryTypes[kind].by === 'answer' && onDay < signedOn,
-    )
-    if (earlier) throw invalidField('signedOn', 'link.problem.afterNews', {day: earlier.onDay})
-    await referralEntity.change(tx, link, {sentOn: signedOn}, 'corrected', {reason})
-    await recomputeReferral(tx, deps, link.id, reason)
-    await archiveIssuedDocument(tx, deps, referralLetterTemplate, link.id, {on: signedOn, reason, isSamePaper: true})
-  },
-})
+export async function correctReferralSignatureDate(
+  tx: Tx,
+  id: string,
+  {on, reason}: {on: Day; reason: string},
+  deps: Deps,
+) {
+  const {link} = await lockReferral(tx, id)
+  tx.require('edit', referralSubject, link)
+  const earlier = (await listReferralEntries(tx.db, [id])).findLast(
+    ({kind, onDay}) => isReferralEntryTypeName(kind) && referralEntryTypes[kind].by === 'answer' && onDay < on,
+  )
+  if (earlier) throw invalidField('doneOn', 'link.problem.afterNews', {day: earlier.onDay})
+  await referralEntity.change(tx, link, {sentOn: on}, 'corrected', {reason})
+  await recomputeReferral(tx, deps, id, reason)
+  await archiveIssuedDocument(tx, deps, referralLetterTemplate, id, {on, reason, isSamePaper: true})
+}

@@ -1,6 +1,7 @@
 // Service Link: the letters that forward a matter to an agency, and their follow-up.
 
 import {canSome, type Listener} from '#core'
+import type {ApprovalKind} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'
 import type {NavEntry, PanelLoader} from '#web'
 import {matterSubject} from '../matter/matter.ts'
@@ -21,9 +22,14 @@ export const referralListeners: Listener[] = [
   {hears: ['Unit'], listen: reassignClosedAgencyReferrals},
 ]
 
-export const loadReferralApprovalKind = async () => ({
+export const loadReferralApprovalKind = async (): Promise<ApprovalKind> => ({
   ...(await import('./letter.proposal.ts')).referralApprovalKind,
   printed: await loadReferralLetterTemplate(),
+  signatureDate: {
+    correct: (await import('./entry.actions.ts')).correctReferralSignatureDate,
+    follows: async (db, id, t) =>
+      (await import('./consequences.ts')).describeReferralCorrectionEffects(db, id, true, t),
+  },
 })
 
 export const referralMailSourceLoaders = {

@@ -12,10 +12,10 @@ import {listFileViews, listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {lineChatMessagePath} from '#services/notifications'
+import {signaturePath} from '#services/signatures'
 import {
   type Ctx,
   correctionForm,
-  correctionReason,
   field,
   formGroup,
   loadRecordPanels,
@@ -34,12 +34,7 @@ import {matterNumber, matterPath} from '../matter/matter.ts'
 import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
 import {loadReferralDeadlines} from './clock.ts'
 import {describeReferralCorrectionEffects} from './consequences.ts'
-import {
-  recordReferralEntry,
-  referralEntryCorrection,
-  referralEntryWithdrawal,
-  referralSignatureDateCorrection,
-} from './entry.actions.ts'
+import {recordReferralEntry, referralEntryCorrection, referralEntryWithdrawal} from './entry.actions.ts'
 import {
   canRecordReferralEntry,
   getReferralEntryPermissions,
@@ -92,14 +87,6 @@ async function requireChangeableEntry(ctx: Ctx, deps: Deps, action: 'correct' | 
 type LoadedEntry = Awaited<ReturnType<typeof requireChangeableEntry>>
 
 function correctionRoutes(router: Routes, deps: Deps): void {
-  formGroup(router, deps, {messages: 'link', above: referralCrumbs})('signedDay', {
-    path: `${referralPath(':id')}/signed-day`,
-    load: (ctx: Ctx) => requireReferralFromUrl(ctx, deps, 'edit'),
-    ...correctionForm(deps, referralSignatureDateCorrection),
-    fields: {signedOn: field.date(), reason: correctionReason},
-    values: ({sentOn}) => ({signedOn: sentOn}),
-    follows: (db, {id}, t) => describeReferralCorrectionEffects(db, id, true, t),
-  })
   const form = formGroup<LoadedEntry>(router, deps, {
     messages: 'link',
     keyOf: () => 'centreCorrection',
@@ -252,11 +239,14 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     reader,
   )
   if (can(caller.ability, 'edit', referralSubject, link)) links.push(...wordingLinks(link, t))
-  if (can(caller.ability, 'edit', referralSubject, link) && (await findPaperApprovalStep(db, caller.ability, paper)))
+  const signed = can(caller.ability, 'edit', referralSubject, link)
+    ? await findPaperApprovalStep(db, caller.ability, paper)
+    : undefined
+  if (signed?.signatureId)
     links.push({
-      name: 'signed-day',
-      label: t('link.form.signedDay.title'),
-      href: `${referralPath(id)}/signed-day`,
+      name: 'signature',
+      label: t('paperRecord.form.correction.title'),
+      href: `${signaturePath(signed.signatureId)}/correction`,
       next: false,
     })
   const remarks = paper && link.state === 'returned' ? await findLastSignerComment(db, paper.id) : null

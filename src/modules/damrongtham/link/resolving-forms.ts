@@ -7,6 +7,7 @@ import {
   listDecisionSteps,
   listRecordDecisions,
 } from '#services/approvals'
+import {signaturePath} from '#services/signatures'
 import {loadReferralDeadlines, referralDeadlineRuleIds} from './clock.ts'
 import {listReferralEntries, referralById} from './link.store.ts'
 import {isReferralSentOrAnswered, referralEntryPath, referralPath, referralSubject} from './link.ts'
@@ -21,8 +22,9 @@ const findSendingForm: FormFinder = async ({id, state}, context) => {
   if (state === 'returned') return `${referralPath(id)}/correct`
   if (state === 'proposed') return findPendingSignatureForm(referralSubject, id, context)
   const [request] = await listRecordDecisions(db, referralSubject, id)
-  if (request?.state !== 'approved' || !(await listDecisionSteps(db, request.id)).at(-1)?.onPaper) return null
-  const href = `${referralPath(id)}/signed-day`
+  const step = request?.state === 'approved' ? (await listDecisionSteps(db, request.id)).at(-1) : undefined
+  if (!step?.onPaper || !step.signatureId) return null
+  const href = `${signaturePath(step.signatureId)}/correction`
   return (await findPaperApprovalStep(db, context.caller.ability, request)) ? href : {href, isAllowed: false}
 }
 

@@ -34,6 +34,7 @@ import {
 } from './agreement.ts'
 import {listAgreementChanges} from './change.store.ts'
 import {buildAgreementEdition} from './change.ts'
+import {loadExternalSignatureEditor} from './external-signature.editor.ts'
 import {chooseAgreementSigningRoute, createAgreementPartyFinder} from './parties.ts'
 import {rescoreAgreementResults} from './signed-change.actions.ts'
 import {loadAgreementCountersigningPolicy, recordResponsiblePartyPaperSignature} from './signer.actions.ts'
@@ -122,6 +123,8 @@ export const agreementOnPaperHandler: SignatureHandler = {
   subject: agreementSubject,
   power: loadAgreementCountersigningPolicy,
   mayKeep: canManageAgreementPaperRecord,
+  loadEditor: (deps, caller, {source, subjectId, partId}) =>
+    source === 'entry' ? undefined : loadExternalSignatureEditor(deps, caller, subjectId, partId ?? subjectId),
   async correct(tx, entry, facts, deps) {
     const row = await agreements.locked(tx, entry.subjectId, null)
     const {doneOn} = facts

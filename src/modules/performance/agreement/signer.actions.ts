@@ -1,7 +1,6 @@
-// Determines who may sign an agreement on paper for each party, and corrects the recorded signature of an external
-// party.
-import type {Deps, Reader, Tx} from '#core'
-import {conflict, invalidField, orNotFound} from '#lib'
+// Determines who may sign an agreement on paper for each party, and records those signatures.
+import type {Deps, Tx} from '#core'
+import {invalidField, orNotFound} from '#lib'
 import {listOfficialIdsAndNames} from '#modules/personnel'
 import {createApprovalSigningPolicyLoader, type SignerCorrection} from '#services/approvals'
 import {archiveIssuedDocument, listDocumentEditions} from '#services/documents'
@@ -10,7 +9,6 @@ import {
   buildSigningPolicyForOffices,
   type DocumentInterestedParties,
   identifySigner,
-  listPaperEntries,
   type PaperEntryTarget,
   type PersonIdentity,
   recordSignature,
@@ -21,11 +19,9 @@ import {
 import type {Day} from '#thai'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
-import {findAgreementPaperSigner} from '../paper/paper.store.ts'
-import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
-import {agreementById, agreements} from './agreement.store.ts'
-import {agreementDocumentType, agreementSubject, hasExternalReceivingParty} from './agreement.ts'
-import {agreementChanges, listAgreementChanges} from './change.store.ts'
+import type {AgreementTable} from '../tables.ts'
+import {agreementById} from './agreement.store.ts'
+import {agreementDocumentType, hasExternalReceivingParty} from './agreement.ts'
 
 const offices = {outside: [], governor: ['governor'], head: ['unit-head', 'head-of-office']} as const
 
@@ -125,29 +121,12 @@ export async function recordReceivingPartyPaperSignature(
   row: AgreementTable,
   partId: string,
   input: ReceiverSignature,
+  field = 'receiverName',
 ) {
   const on = {subjectId: row.id, unitId: row.unitId, partId}
   const paper = {doneOn: input.signedOn, signer: input.receiverName, paperNumber: null}
   await withdrawSignatures(tx, on)
-  await recordSignature(tx, deps, 'agreement-signed', on, paper, {field: 'receiverName'})
-}
-
-type Signature = {receiverName: string | null; signedOn: Day; reason: string}
-
-/**
- * Checks that the agreement or change has an external party's signature that can be corrected directly.
- * @throws Refusal conflict if it has none, or if it was recorded from paper.
- */
-export async function requireCorrectableExternalSignature(
-  db: Reader,
-  row: AgreementTable,
-  change?: AgreementChangeTable,
-) {
-  if (!hasExternalReceivingParty(row) || (change ?? row).state !== 'signed')
-    throw conflict('agreement.outsideCorrection.none')
-  const marks = await listPaperEntries(db, {subject: agreementSubject, id: row.id})
-  if (marks.some(({act, partId}) => (change ? partId === change.id : act === 'agreement-signed')))
-    throw conflict('agreement.outsideCorrection.onPaper')
+  await recordSignature(tx, deps, 'agreement-signed', on, paper, {field})
 }
 
 /**
@@ -158,47 +137,6 @@ export function getFullySignedDate({today}: Tx, makerSignedOn: Day | null, signe
   if (signedOn > today) throw invalidField('signedOn', 'agreement.problem.notYet')
   return makerSignedOn !== null && makerSignedOn > signedOn ? makerSignedOn : signedOn
 }
-
-export const agreementSignatureCorrection = agreements.correction({
-  action: 'propose',
-  guard: requireCorrectableExternalSignature,
-  async apply(tx, row, input: Signature & {receiverName: string}, {deps}) {
-    const {receiverName, signedOn: receiverSignedOn, reason} = input
-    const signedOn = getFullySignedDate(tx, row.makerSignedOn, receiverSignedOn)
-    await agreements.change(tx, row, {receiverName, receiverSignedOn, signedOn}, 'signature-corrected', {reason})
-    await recordReceivingPartyPaperSignature(tx, deps, row, row.id, input)
-    const latest = (await listAgreementChanges(tx.db, row.id)).find(({state}) => state === 'signed')
-    await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {
-      on: latest?.signedOn ?? signedOn,
-      reason,
-      isSamePaper: true,
-    })
-  },
-})
-
-/**
- * Corrects who signed an agreement's amendment for the external party, and when. The printed agreement shows the latest
- * amendment's signature, so correcting that one also archives the document again.
- */
-export const agreementChangeSignatureCorrection = agreementChanges.correction({
-  parent: (tx, id) => agreements.lockForUpdate(tx, id, 'propose', null),
-  async apply(tx, change, input: Signature, {deps, parent: row}) {
-    await requireCorrectableExternalSignature(tx.db, row, change)
-    const signedOn = getFullySignedDate(tx, change.makerSignedOn, input.signedOn)
-    await agreementChanges.change(tx, change, {signedOn}, 'signature-corrected', {
-      unitId: row.unitId,
-      reason: input.reason,
-    })
-    const receiverName = input.receiverName ?? (await findAgreementPaperSigner(tx.db, row.id, change.id))
-    if (receiverName) await recordReceivingPartyPaperSignature(tx, deps, row, change.id, {...input, receiverName})
-    if (change.edition === row.edition)
-      await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {
-        on: signedOn,
-        reason: input.reason,
-        isSamePaper: true,
-      })
-  },
-})
 
 /** Archives an agreement again after a party's signer was corrected on its request, from which the sheet reads the signers. */
 export async function archiveAgreementWithCorrectedSigner(tx: Tx, id: string, {reason}: SignerCorrection, deps: Deps) {

@@ -14,16 +14,21 @@ import {
 } from '#services/approvals'
 import {buildDraftLinksNotice} from '#services/documents'
 import {storeFile} from '#services/files'
-import {createSignerWidgets, optionalSignerField, signerField, signerWidget} from '#services/signatures'
+import {
+  addSignatureForm,
+  createSignerWidgets,
+  optionalSignerField,
+  signerField,
+  signerWidget,
+} from '#services/signatures'
 import type {Day} from '#thai'
-import {type Ctx, correctionForm, correctionReason, createChildEntryLoader, field, formGroup, type Routes} from '#web'
+import {type Ctx, field, formGroup, idParam, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {describeCascadeDeviation} from '../cascade/negotiation.ts'
 import {translateFormTexts} from '../forms.ts'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import {withExpectedStandIn} from '../paper/agreement.paper.ts'
-import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import {cancelAgreement} from './agreement.actions.ts'
 import {agreementTermsFields} from './agreement.fields.ts'
 import type {AgreementWithUnitName} from './agreement.store.ts'
@@ -37,17 +42,13 @@ import {
 } from './agreement.ts'
 import {buildAgreementCrumbs} from './agreement-crumbs.ts'
 import {beginAgreementChange, setAgreementTerms, withdrawAgreementChange} from './change.actions.ts'
-import {findOpenAgreementChange, listAgreementChanges} from './change.store.ts'
+import {findOpenAgreementChange} from './change.store.ts'
 import {recordAgreementChangeFromPaper} from './change-from-paper.actions.ts'
 import {mayRewordAgreement} from './clauses.ts'
+import {loadExternalSignatureEditor} from './external-signature.editor.ts'
 import {agreementCorrection, recordSignedAgreement} from './from-paper.actions.ts'
 import {loadAgreementForAction, loadAgreementWithDraft} from './load-agreement.routes.ts'
-import {
-  agreementChangeSignatureCorrection,
-  agreementSignatureCorrection,
-  loadResponsiblePartySigningPolicy,
-  requireCorrectableExternalSignature,
-} from './signer.actions.ts'
+import {loadResponsiblePartySigningPolicy} from './signer.actions.ts'
 import {proposeAgreement, recordExternalPartyPaperSignature} from './signing.actions.ts'
 
 const agreementRoutePattern = agreementPath(':id')
@@ -216,26 +217,10 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     },
     flash: 'agreement.said.signed',
   })
-  form('outsideCorrection', {
-    path: `${agreementRoutePattern}/signature/correction`,
-    load: proposable,
-    ...correctionForm(deps, agreementSignatureCorrection),
-    fields: {receiverName: signerField, signedOn: field.actDay(), reason: correctionReason},
-    values: ({receiverName, receiverSignedOn}) => ({receiverName, signedOn: receiverSignedOn}),
-  })
-  const loadChange = createChildEntryLoader(deps, proposable, listAgreementChanges, 'change')
-  form('outsideCorrection', {
-    path: `${agreementRoutePattern}/changes/:change/signature/correction`,
-    load: loadChange,
-    ...correctionForm(deps, agreementChangeSignatureCorrection),
-    requireOpen: (row) => requireCorrectableExternalSignature(deps.db, row, row.entry),
-    fields: {receiverName: optionalSignerField, signedOn: field.actDay(), reason: correctionReason},
-    values: async ({id, entry}) => ({
-      receiverName: await findAgreementPaperSigner(deps.db, id, entry.id),
-      signedOn: entry.signedOn,
-    }),
-    page: ({entry: {edition}}, t) => ({title: t('agreement.outsideCorrection.ofEdition', {edition})}),
-  })
+  for (const signed of [agreementRoutePattern, `${agreementRoutePattern}/changes/:change`])
+    addSignatureForm(router, deps, `${signed}/signature/correction`, (reading, ctx) =>
+      loadExternalSignatureEditor(reading, ctx.state.caller, idParam(ctx), ctx.params.change),
+    )
   form('change', {
     path: `${agreementRoutePattern}/change`,
     fields: {reason},

@@ -118,7 +118,7 @@ export async function recordOrderDecision(tx: Tx, id: string, ended: ApprovalRes
   for (const order of await lockFolder(tx, id)) {
     if (order.state !== 'proposed') throw notFound()
     if (order.kind === 'delegate' && state === 'approved' && (await isApprovedByDelegate(tx.db, ended.decisionId)))
-      throw conflict('order.problem.delegateOfDelegate')
+      throw conflict('decision.problem.delegateOfDelegate')
     if (state === 'approved' && order.id === id) await assertNotSelfApproved(tx, order, ended.decisionId)
     await orders.change(tx, order, {state, decisionId: ended.decisionId}, ended.state, {after: {day: ended.on}})
   }
@@ -129,13 +129,20 @@ export async function recordOrderDecision(tx: Tx, id: string, ended: ApprovalRes
  * @throws Refusal conflict if the order has already been numbered or discarded.
  */
 export async function reopenOrder(tx: Tx, id: string): Promise<void> {
-  const [request] = await listRecordDecisions(tx.db, 'Order', id)
+  const folder = await lockFolder(tx, id)
+  const problem = await findOrderReopeningProblem(tx.db, id)
+  if (problem) throw conflict(problem)
+  for (const order of folder) await orders.change(tx, order, {state: 'proposed'}, 'proposed')
+}
+
+/** Returns a message key if an order of the request has been numbered, or has changed in another way since the decision. */
+export async function findOrderReopeningProblem(db: Reader, id: string): Promise<string | null> {
+  const [request] = await listRecordDecisions(db, 'Order', id)
   const asDecided = request?.state === 'returned' ? 'draft' : request?.state
-  for (const order of await lockFolder(tx, id)) {
-    const isOpen = order.state === asDecided && (order.folderId ?? id) === id
-    if (!isOpen) throw conflict('order.problem.pastReopening')
-    await orders.change(tx, order, {state: 'proposed'}, 'proposed')
-  }
+  const first = await orderById(db, id)
+  const folder = first ? await listOrdersSharingApproval(db, first) : []
+  const isOpen = first && folder.every(({state, folderId}) => state === asDecided && (folderId ?? id) === id)
+  return isOpen ? null : 'order.problem.pastReopening'
 }
 
 const isWaiting = ({state}: OrderTable) => state === 'proposed' || state === 'approved'

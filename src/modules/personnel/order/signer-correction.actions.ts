@@ -1,15 +1,28 @@
 // Corrects the signer of an issued order, directly or by following the request that approved it.
-import type {Deps} from '#core'
-import {hasChangedFields, type Tx} from '#core'
-import {conflict, invalidField} from '#lib'
+import {type Caller, type Deps, hasChangedFields, type Tx} from '#core'
+import {conflict, forbidden, invalidField, orNotFound} from '#lib'
 import type {SignerCorrection} from '#services/approvals'
-import {loadLastEditionModel, replaceArchivedSignature} from '#services/documents'
-import {withdrawSignatures} from '#services/signatures'
+import {loadLastEditionModel, replaceArchivedSignature, type SignatureBlock} from '#services/documents'
+import {
+  buildSignerWidget,
+  describeUnlistedSigner,
+  listPaperSignatures,
+  loadOfficeNames,
+  readStatedCapacity,
+  type SignatureEditor,
+  type SignatureHandler,
+  type SignatureInput,
+  signatureById,
+  signerField,
+  withdrawSignatures,
+} from '#services/signatures'
 import {isSameName} from '#thai'
 import {isApprovedByDelegate} from './acting/acting.actions.ts'
 import {isOrderSignerCorrectable} from './correction/correction.ts'
 import {listOrdersSharingApproval} from './folder.store.ts'
-import {loadOrderApprover, orders} from './order.store.ts'
+import {canDraftOrders} from './order.actions.ts'
+import {findApprovingStep, orderById, orders} from './order.store.ts'
+import {formatOrderNumber, orderPath} from './order.ts'
 import {listOrderSigners} from './order-forms.ts'
 import {orderDocumentTemplate} from './paper/paper.page.ts'
 import {splitSignerPost} from './paper/paper.text.ts'
@@ -27,7 +40,7 @@ export async function correctOrderSigner(tx: Tx, id: string, correction: SignerC
     const order = await orders.locked(tx, each.id, null)
     if (order.decisionId !== decisionId) continue
     if (order.kind === 'delegate' && (await isApprovedByDelegate(tx.db, decisionId)))
-      throw conflict('order.problem.delegateOfDelegate')
+      throw conflict('decision.problem.delegateOfDelegate')
     const {signedByName} = order
     if (!signedByName || ![from, to].some(({name}) => isSameName(name ?? '', signedByName))) continue
     const signed = toOrderSignerColumns(to)
@@ -39,36 +52,65 @@ export async function correctOrderSigner(tx: Tx, id: string, correction: SignerC
   }
 }
 
-type StatedSigner = {signedByName: string; signedByPost: string; reason: string}
+/**
+ * Loads the editor of the signer of an order that Mukda numbered. Its approval stays as it is. The order has a signature
+ * of its own only if somebody other than its approver signed it.
+ * @throws Refusal not-found, forbidden, conflict
+ */
+export async function loadOrderSignatureEditor(deps: Deps, {ability}: Caller, id: string): Promise<SignatureEditor> {
+  const {db} = deps
+  const order = orNotFound(await orders.one(db, ability, id))
+  if (!canDraftOrders(ability, order.unitId)) throw forbidden()
+  if (!isOrderSignerCorrectable(order)) throw conflict('order.problem.notCorrectable')
+  const day = order.orderedOn ?? deps.clock.today()
+  const signers = await listOrderSigners(deps, db, order, day)
+  const approval = await findApprovingStep(db, order.decisionId ?? '')
+  const capacity = readStatedCapacity(['', ...splitSignerPost(order.signedByPost ?? '')])
 
-/** The form shows the former signer's position. If that is left as it is, a listed signer gets their own. */
-async function withSignerPost(tx: Tx, deps: Deps, order: OrderTable, stated: Omit<StatedSigner, 'reason'>) {
-  if (stated.signedByPost !== order.signedByPost || stated.signedByName === order.signedByName) return stated
-  const signers = await listOrderSigners(deps, tx.db, order, order.orderedOn ?? tx.today)
-  const listed = signers.find(({name}) => isSameName(name, stated.signedByName))
-  return listed ? {...stated, signedByPost: toOrderSignerColumns(listed).signedByPost} : stated
+  /** A listed signer gets their own position, unless the user has stated another. */
+  async function toSignature(input: SignatureInput): Promise<SignatureBlock> {
+    const isRestated = input.signerCapacity !== capacity.signerCapacity || input.signerPost !== capacity.signerPost
+    const listed = signers.find(({name}) => isSameName(name, input.signer ?? ''))
+    if (listed && !(isRestated && input.signer === order.signedByName)) return listed
+    const names = await loadOfficeNames(deps, db, order.unitId, day)
+    return {name: input.signer, lines: describeUnlistedSigner(input, 'governor', names).lines}
+  }
+
+  return {
+    signature: (await listPaperSignatures(db, [id])).at(-1) ?? (await signatureById(db, approval?.signatureId ?? '')),
+    target: {act: 'order-signed', subject: 'Order', subjectId: id, partId: null, unitId: order.unitId},
+    version: order.version,
+    href: orderPath(id),
+    describe: async (t) => ({
+      name: order.subject,
+      about: t('order.signerCorrection.about', {number: formatOrderNumber(order) ?? ''}),
+    }),
+    values: {signer: order.signedByName, ...capacity},
+    fields: {signer: signerField},
+    buildSignerWidget: async () => buildSignerWidget(signers, true),
+    async save(tx, _, input) {
+      const locked = await orders.locked(tx, id, order.version)
+      const signed = toOrderSignerColumns(await toSignature(input))
+      if (!hasChangedFields(locked, signed)) throw invalidField('signer', 'paperRecord.problem.sameSigner')
+      await orders.change(tx, locked, signed, 'signer-corrected', {reason: input.reason ?? ''})
+      // The approver's authority was checked with the approval, whose signature then stands for the order too.
+      if (isSameName(approval?.signedByName ?? '', signed.signedByName ?? ''))
+        await withdrawSignatures(tx, {subjectId: id})
+      else await recordOrderSignature(tx, deps, {...locked, ...signed}, 'signer')
+      await archiveOrderWithSigner(tx, locked, signed)
+    },
+  }
 }
 
-/**
- * Corrects who signed an order that Mukda numbered. Its approval stays as it is.
- * @throws Refusal not-found, forbidden, conflict, invalid
- */
-export const orderSignerCorrection = orders.correction({
-  action: 'draft',
-  guard(_, order) {
-    if (!isOrderSignerCorrectable(order)) throw conflict('order.problem.notCorrectable')
+export const orderSignatureHandler: SignatureHandler = {
+  label: 'order.signedAct',
+  subject: 'Order',
+  async titleOf({db}, {subjectId}, t) {
+    const order = await orderById(db, subjectId)
+    return order && `${order.issuer} ${formatOrderNumber(order)} ${t(`order.kind.${order.kind}`)}`
   },
-  async apply(tx, order, {reason, ...stated}: StatedSigner, {deps}) {
-    const signed = await withSignerPost(tx, deps, order, stated)
-    if (!hasChangedFields(order, signed)) throw invalidField('', 'official.form.nothingChanged')
-    await orders.change(tx, order, signed, 'signer-corrected', {reason})
-    // The approver's authority was checked with the approval, whose signature then stands for the order too.
-    const approver = await loadOrderApprover(tx.db, order.decisionId)
-    if (isSameName(approver.signedByName, signed.signedByName)) await withdrawSignatures(tx, {subjectId: order.id})
-    else await recordOrderSignature(tx, deps, {...order, ...signed})
-    await archiveOrderWithSigner(tx, order, signed)
-  },
-})
+  loadEditor: (deps, caller, {subjectId}) => loadOrderSignatureEditor(deps, caller, subjectId),
+}
 
 async function archiveOrderWithSigner(
   tx: Tx,

@@ -15,7 +15,6 @@ import {
   isSamePerson,
   type PersonIdentity,
   recordSignature,
-  type SignatureHandler,
   type SignerCheckContext,
   type SigningPolicy,
   withdrawSignatures,
@@ -252,9 +251,14 @@ async function buildVerificationContent(
 
 /**
  * Records the signature of an order that is in force, replacing any earlier signature.
- * @throws Refusal `invalid` at `signedByName`
+ * @throws Refusal `invalid` at `field`
  */
-export async function recordOrderSignature(tx: Tx, deps: Deps, order: OrderTable): Promise<void> {
+export async function recordOrderSignature(
+  tx: Tx,
+  deps: Deps,
+  order: OrderTable,
+  field = 'signedByName',
+): Promise<void> {
   const on = {subjectId: order.id, unitId: order.unitId}
   const power = await loadSigningAuthority(buildSignerCheckContext(tx, deps), order)
   const paper = {doneOn: order.orderedOn ?? tx.today, signer: order.signedByName, paperNumber: null}
@@ -264,16 +268,7 @@ export async function recordOrderSignature(tx: Tx, deps: Deps, order: OrderTable
       ...power,
       ...(hasInterestInDocument(tx.actor, power) && (await buildVerificationContent(tx, deps, order, power))),
     },
-    field: 'signedByName',
+    field,
     fileIds: pluckIds(await filesOfRecord(tx.db, 'Order', order.id)),
   })
-}
-
-export const orderSignatureOnPaperHandler: SignatureHandler = {
-  label: 'order.signedAct',
-  subject: 'Order',
-  async titleOf({db}, {subjectId}, t) {
-    const order = await orderById(db, subjectId)
-    return order && `${order.issuer} ${formatOrderNumber(order)} ${t(`order.kind.${order.kind}`)}`
-  },
 }

@@ -265,6 +265,10 @@ export async function loadOriginalEditor(
     replacesScan: ({scans: added, secondScan}: Partial<OriginalInput>) =>
       Boolean((original?.fileId && added?.length) || (second?.fileId && secondScan)),
     async callout(t) {
+      if (!paper.takesNumber && printed.letter) {
+        const items = [{text: t('paperRecord.seeRecord'), href: paper.href}]
+        return {tone: 'info', title: t('original.numberInRecord', {letter: printed.letter}), text: null, items}
+      }
       const items = (row ? [] : await listSignedCopies(deps.db, kind, subjectId)).map((copy) => ({
         text: signedCopyLabel(copy, t),
         href: `${signaturePath(copy.id)}/correction`,

@@ -6,6 +6,7 @@ import {parseFields} from '#web'
 import type {Client} from '../../../support/app.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 import {samplePetitioner} from '../../../support/modules/damrongtham/centre.ts'
+import {submitAndConfirm} from '../../../support/modules/damrongtham/centre-corrections.ts'
 import {referralLetterInput, setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
@@ -185,19 +186,22 @@ test('correcting the date of a signature on paper keeps the letter’s number an
   const [chief] = await deps.db.selectFrom('roleGrant').selectAll().where('role', '=', 'head-of-office').execute()
   const pen = {signer: chief!.accountId, signedOn: '21/1/2570', outcome: 'approve', version: String(version)}
   await head.upload(`/decisions/${id}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: sampleFileBytes.pdf})
-  const slip = {signedOn: '18/1/2570', reason: 'พิมพ์ผิด'}
   on('2027-02-05')
   await link.act(contact, 'answer', {words: 'ซ่อมแล้ว'})
   on('2027-02-08')
   const before = await link.row()
-  t.is((await onScreen.send(head, 'signed-day', slip)).status, 409)
-  t.is((await link.send(contact, 'signed-day', slip)).status, 403)
-  for (const signedOn of ['1/1/2570', '6/2/2570', '9/2/2570'])
-    t.is((await link.send(head, 'signed-day', {...slip, signedOn})).status, 422, signedOn)
+  const findForm = async (of: typeof link) =>
+    (await of.page(head)).otherWays.find(({href}: {href: string}) => href.startsWith('/signatures/'))?.href
+  t.is(await findForm(onScreen), undefined)
+  const form = await findForm(link)
+  const correct = async (client: typeof head, doneOn: string) =>
+    client.post(form, {doneOn, reason: 'พิมพ์ผิด', version: String((await link.paper()).version)})
+  t.is((await correct(contact, '18/1/2570')).status, 404)
+  for (const doneOn of ['1/1/2570', '6/2/2570', '9/2/2570'])
+    t.deepEqual(fieldsOf((await correct(head, doneOn)).text), ['doneOn'], doneOn)
   await deps.db.updateTable('roleGrant').set({fromDay: '2027-01-18'}).where('id', '=', chief!.id).execute()
-  t.regex((await link.send(head, 'signed-day', {...slip, signedOn: '17/1/2570'})).text, /ไม่มีอำนาจลงนาม/)
-  t.is((await head.get((await link.page(head)).otherWays.at(-1).href)).status, 200)
-  await link.act(head, 'signed-day', slip)
+  t.regex((await correct(head, '17/1/2570')).text, /ไม่มีอำนาจลงนาม/)
+  t.regex(await submitAndConfirm(t, head, form, {doneOn: '18/1/2570'}), /2570/)
   t.like(await link.row(), {state: 'answered', sentOn: '2027-01-18', letter: before.letter})
   t.true((await link.row()).countsFrom! < before.countsFrom!)
   t.like(await link.paper(), {state: 'approved', closedOn: '2027-01-18'})

@@ -142,19 +142,25 @@ test('an amendment of the province’s agreement takes effect once the ministry 
   t.is(after.facts.at(-1).value, '2')
   t.is(after.outside, null)
 
-  const [first, second] = after.menu
+  const links: string[] = after.menu
     .map(({href}: {href: string}) => href)
     .filter((to: string) => /correction$/.test(to))
-  const slip = {receiverName: 'นายปลัด มหาดไทย', signedOn: '2/4/2570', reason: 'พิมพ์ผิด'}
-  t.is((await hr.client.post(first, {...slip, signedOn: '2/4/2571', version: await version()})).status, 422)
+  const [first = '', second = ''] = await Array.fromAsync(links, async (to) => (await hr.client.get(to)).location ?? '')
+  t.regex(first, /^\/signatures\//)
+  const slip = {signer: 'นายปลัด มหาดไทย', doneOn: '2/4/2570', reason: 'พิมพ์ผิด'}
+  t.is((await hr.client.post(first, {...slip, doneOn: '2/4/2571', version: await version()})).status, 422)
   t.is((await hr.client.post(first, {...slip, version: '1'})).status, 409)
   await postWithCurrentVersion(t, hr.client, first, slip)
   t.regex(JSON.stringify((await readAgreementPage(hr, path)).facts[1]), /นายปลัด มหาดไทย.*2 เมษายน/)
   t.regex((await hr.client.get(`${path}/print?edition=1`)).text, /นายปลัด กระทรวง/)
   await office.deps.db.updateTable('agreementChange').set({makerSignedOn: '2027-04-01'}).execute()
-  await postWithCurrentVersion(t, hr.client, second, {...slip, receiverName: 'นายปลัด คนใหม่', signedOn: '3/4/2570'})
+  await postWithCurrentVersion(t, hr.client, second, {...slip, signer: 'นายปลัด คนใหม่', doneOn: '3/4/2570'})
   t.regex((await hr.client.get(`${path}/print`)).text, /\(นายปลัด คนใหม่\).*3 เมษายน/)
   t.like((await readAgreementPage(hr, path)).editions, [{signedOn: '2027-04-03'}])
+  // Early releases stored no signature for the ministry.
+  await office.deps.db.deleteFrom('signature').where('act', '=', 'agreement-signed').execute()
+  await postWithCurrentVersion(t, hr.client, links[1] ?? '', {signer: 'นายปลัด คนก่อน', doneOn: '2/4/2570'})
+  t.regex((await hr.client.get(`${path}/print`)).text, /\(นายปลัด คนก่อน\).*2 เมษายน/)
   const unsigned = await office.drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร'), fiscalYear: '2571'})
   t.is((await hr.client.post(`${unsigned}/signature/correction`, {...slip, version: '1'})).status, 409)
 })

@@ -12,13 +12,7 @@ export const damrongthamCorrections: Record<string, TableCorrectionMethod> = {
   // If a petition was handed to HR by mistake, HR returns the case to the Damrongtham centre. The petition then
   // continues under its original number.
   handover: ['/integrity/dockets/:id/steps/new/:kind'],
-  link: [
-    `${link}/correct`,
-    `${link}/signed-day`,
-    `${link}/ended`,
-    '/signatures/:id/correction',
-    '/signatures/:id/withdrawal',
-  ],
+  link: [`${link}/correct`, `${link}/ended`, '/signatures/:id/correction', '/signatures/:id/withdrawal'],
   link_entry: [`${link}/entries/:entry/correction`, `${link}/entries/:entry/withdrawal`],
   matter: [`${matter}/correction`, `${matter}/mistake`, `${matter}/reopening`, `${matter}/parting`],
   matter_bar: [`${matter}/concern`],

@@ -78,7 +78,7 @@ export const centreRouteAccess: Record<string, RouteAccess> = {
   'GET /damrongtham/links/:id/reminders/:nth': [...reads, ...answers],
   ...linkForms('matters', ['links/new'], keeps),
   ...linkForms('links', ['receipt', 'progress', 'answer', 'not-ours'], [...keeps, ...answers]),
-  ...linkForms('links', ['correct', 'on', 'accepted', 'more', 'reminded', 'ended', 'revealed', 'signed-day'], keeps),
+  ...linkForms('links', ['correct', 'on', 'accepted', 'more', 'reminded', 'ended', 'revealed'], keeps),
   ...linkForms('links', ['disclosed'], ['centre-head']),
 
   // Consumer disputes and permit applications.

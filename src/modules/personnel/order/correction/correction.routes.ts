@@ -2,8 +2,8 @@
 
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import {buildSignerWidget, signerField} from '#services/signatures'
-import {type Ctx, correctionForm, field, type Routes} from '#web'
+import {addSignatureForm} from '#services/signatures'
+import {type Ctx, idParam, type Routes} from '#web'
 import {
   omitPaperFieldsIfDraftedInMukda,
   orderHeadingEditFields,
@@ -18,9 +18,9 @@ import {
   requireOrderWithLine,
 } from '../line/line.routes.ts'
 import {orderCorrectionReason} from '../order.fields.ts'
-import {listOrderSigners, loadOrderSignerWidgets, orderForms} from '../order-forms.ts'
+import {loadOrderSignerWidgets, orderForms} from '../order-forms.ts'
 import {listChangedDateQuestions} from '../retirement-date.ts'
-import {orderSignerCorrection} from '../signer-correction.actions.ts'
+import {loadOrderSignatureEditor} from '../signer-correction.actions.ts'
 import type {OrderTable} from '../tables.ts'
 import {correctOrderHeading, correctOrderLine} from './correction.actions.ts'
 import {isOrderCorrectable, orderCorrectionPath, orderSignerCorrectionPath} from './correction.ts'
@@ -48,22 +48,9 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
       correctOrderHeading(tx, deps, order.id, {...toOrderHeading(order, input), reason: input.reason, version}),
     flash: 'order.said.headingChanged',
   })
-  form('signerCorrection', {
-    path: orderSignerCorrectionPath(':id'),
-    ...correctionForm(deps, orderSignerCorrection),
-    fields: {
-      signedByName: signerField,
-      signedByPost: field.text(200, {label: 'order.signedByPost'}),
-      reason: orderCorrectionReason,
-    },
-    widgets: async (order) => ({
-      signedByName: buildSignerWidget(
-        await listOrderSigners(deps, deps.db, order, order.orderedOn ?? deps.clock.today()),
-        true,
-      ),
-    }),
-    flash: 'order.said.headingChanged',
-  })
+  addSignatureForm(router, deps, orderSignerCorrectionPath(':id'), (reading, ctx) =>
+    loadOrderSignatureEditor(reading, ctx.state.caller, idParam(ctx)),
+  )
   registerOrderLineForms(router, deps, {
     base: orderCorrectionPath,
     isCorrection: true,

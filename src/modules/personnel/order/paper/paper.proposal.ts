@@ -30,7 +30,13 @@ import {readSubmittedOrderLineTerms} from '../line-terms.ts'
 import {orderNumbering} from '../numbering.ts'
 import {listOrderLines, officialsByIds, orderById} from '../order.store.ts'
 import {formatOrderNumber, isCrossProvinceMove, orderPath} from '../order.ts'
-import {listOutdatedOrderReasons, recordOrderDecision, reopenOrder, resubmitOrder} from '../proposal.actions.ts'
+import {
+  findOrderReopeningProblem,
+  listOutdatedOrderReasons,
+  recordOrderDecision,
+  reopenOrder,
+  resubmitOrder,
+} from '../proposal.actions.ts'
 import {findReinstatementIds, formatOrderKind, isHiringLine} from '../reinstatement.ts'
 import {formatRenewalContractNumber, parseRenewalDetails} from '../renewal/renewal.ts'
 import {delegatesGovernorsPower, loadOrderInterestedParties} from '../signer.actions.ts'
@@ -93,6 +99,7 @@ export const orderApprovalKind: ApprovalKind = {
   doubt: summariseWarnings,
   ended: recordOrderDecision,
   reopen: reopenOrder,
+  findReopeningProblem: findOrderReopeningProblem,
   correctSigner: correctOrderSigner,
 }
 

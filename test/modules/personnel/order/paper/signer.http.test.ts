@@ -169,30 +169,59 @@ test('an order that was numbered with a third person as signer is corrected on i
   t.is((await send(`${order}/issue`, {signedByName: deputyName})).status, 303)
   const form = `${order}/signer/correction`
   t.true((await hr.get(order)).text.includes(form))
-  const own = {signedByName: 'หัวหน้ากลุ่มงานบุคคล', signedByPost: 'ปลัดจังหวัด', reason}
-  t.deepEqual(extractErrorFields(await send(form, own)), ['signedByName'])
-  for (const [signedByName, signedByPost] of [
-    [governorName, 'ผู้ว่าราชการจังหวัด'],
-    [deputyName, 'ปลัดจังหวัด'],
+  t.regex((await hr.get(form)).location ?? '', /^\/signatures\/\w+\/correction$/)
+  const correct = async (fields: object) => send((await hr.get(form)).location ?? form, {...fields, reason})
+  t.deepEqual(extractErrorFields(await correct({signer: 'หัวหน้ากลุ่มงานบุคคล'})), ['signer'])
+  t.deepEqual(extractErrorFields(await send((await hr.get(form)).location!, {signer: governorName})), ['reason'])
+  const acting = {signer: 'นายสมหมาย มาใหม่', signerCapacity: 'acting-for', signerPost: 'ปลัดจังหวัด'}
+  for (const [fields, post] of [
+    [{signer: governorName}, /^ผู้ว่าราชการจังหวัด/],
+    [acting, /^ปลัดจังหวัด รักษาราชการแทน ผู้ว่าราชการจังหวัด/],
+    [{...acting, signerPost: 'รองผู้ว่าราชการจังหวัด'}, /^รองผู้ว่าราชการจังหวัด รักษาราชการแทน/],
   ] as const) {
-    t.is((await send(form, {signedByName, signedByPost, reason})).status, 303)
-    t.like(await page(`${order}/print`), {signer: signedByName, post: signedByPost})
-    t.true((await fetchPrintedDocumentText(hr, `${order}/print`)).includes(`(${signedByName})`))
+    t.is((await correct(fields)).status, 303)
+    const printed = await page(`${order}/print`)
+    t.is(printed.signer, fields.signer)
+    t.regex(printed.post, post)
+    t.true((await fetchPrintedDocumentText(hr, `${order}/print`)).includes(`(${fields.signer})`))
   }
   t.is((await hr.get(`${(await propose('1/3/2570')).order}/signer/correction`)).status, 409)
 })
 
 test('an order whose signer is corrected to a delegate prints the delegate’s position, not the former signer’s', async (t) => {
-  const {hr, governor, page, send, propose} = await setUp(t)
+  const {governor, page, send, propose} = await setUp(t)
   const {order, record} = await propose()
   await record(governor.accountId)
   t.is((await send(`${order}/issue`, {})).status, 303)
   const form = `${order}/signer/correction`
-  const signedByPost = (await hr.getJson(form)).json().form.fields.signedByPost.value
-  t.is((await send(form, {signedByName: deputyName, signedByPost, reason})).status, 303)
+  t.is((await send(form, {signer: deputyName, signerCapacity: 'holder', reason})).status, 303)
   const {signer, post} = await page(`${order}/print`)
   t.is(signer, deputyName)
   t.regex(post, /ปฏิบัติราชการแทน ผู้ว่าราชการจังหวัด/)
+})
+
+test('a signature can be withdrawn until the order is numbered, and its scan is then marked', async (t) => {
+  const {hr, governor, page, send, propose} = await setUp(t)
+  const {order, request, record} = await propose()
+  const correction = await record(governor.accountId)
+  const {withdraw} = (await page(request)).steps[0]
+  t.true((await hr.get(correction)).text.includes(withdraw))
+  t.is((await send(withdraw, {reason})).status, 303)
+  const again = await record(governor.accountId)
+  const {files, steps} = await page(request)
+  t.deepEqual(files.map(({name}: Typed) => name?.endsWith('(ถอนการลงนามแล้ว)')).sort(), [false, true])
+
+  t.is((await send(`${order}/issue`, {})).status, 303)
+  t.is((await page(request)).steps[0].withdraw, null)
+  t.false((await hr.get(again)).text.includes(steps[0].withdraw))
+  t.is((await hr.get(steps[0].withdraw)).status, 409)
+})
+
+test('the history of a corrected signer shows no value that stayed the same', async (t) => {
+  const {hr, governor, deputy, send, propose} = await setUp(t)
+  const {request, record} = await propose()
+  t.is((await send(await record(governor.accountId), {signer: deputy.accountId, reason})).status, 303)
+  t.deepEqual((await hr.get(request)).text.match(/[^\s>]+ → [^\s<]+/g), [`${governorName} → นายวีระ`])
 })
 
 async function draftOrder({hr, official}: Awaited<ReturnType<typeof setUp>>) {
