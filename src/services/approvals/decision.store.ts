@@ -152,6 +152,19 @@ export const insertDecisionSteps = (db: Writer, rows: DecisionStepRow[]) =>
 export const updateDecision = (db: Writer, row: DecisionTable, changes: Partial<DecisionTable>) =>
   updateRow(db, 'decision', row, changes)
 
+/** Lists the open and approved requests that an earlier release submitted. */
+export const listRequestsWithoutFacts = (db: Reader) =>
+  db
+    .selectFrom('decision')
+    .select(['id', 'state', 'matter', 'subjectId'])
+    .where('facts', 'is', null)
+    .where('state', 'in', ['open', 'approved'])
+    .execute()
+
+/** The request's version stays, because nothing that a user sees has changed. */
+export const storeRequestFacts = (db: Writer, id: string, facts: string) =>
+  db.updateTable('decision').set({facts}).where('id', '=', id).execute()
+
 export const updateDecisionStep = (db: Writer, id: string, changes: Partial<DecisionStepRow>) =>
   db.updateTable('decisionStep').set(changes).where('id', '=', id).execute()
 

@@ -79,14 +79,10 @@ export const compareRequestFacts = (decision: DecisionTable, today: TitledDocume
 const formatAmount = (satang: number | null): string => (satang === null ? '' : formatBaht(satang))
 
 /**
- * Lists the differences between the facts of a request's text and today's facts. Returns null if the record is gone or
+ * Returns today's facts, and their differences from the facts of a request's text. Returns null if the record is gone or
  * the stored text does not match its hash.
  */
-export async function findRequestTextDifferences(
-  deps: Deps,
-  db: Reader,
-  decision: DecisionTable,
-): Promise<Message[] | null> {
+export async function compareRequestWithRecords(deps: Deps, db: Reader, decision: DecisionTable) {
   const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
   const now =
     kind &&
@@ -97,12 +93,13 @@ export async function findRequestTextDifferences(
   const frozen = {...decision, document: parseDecisionContent(decision)}
   if (!now || hashRequestContent(frozen) !== decision.contentHash) return null
   const differences = compareWithStored(decision, {...(now.redrawn ?? now.document), title: now.title}, now.facts)
-  if (now.amount === decision.amount) return differences
-  return [
-    ...differences,
-    describeChangedFact('จำนวนเงิน (บาท)', formatAmount(decision.amount), formatAmount(now.amount)),
-  ]
+  if (now.amount !== decision.amount)
+    differences.push(describeChangedFact('จำนวนเงิน (บาท)', formatAmount(decision.amount), formatAmount(now.amount)))
+  return {facts: now.facts, differences}
 }
+
+export const findRequestTextDifferences = async (deps: Deps, db: Reader, decision: DecisionTable) =>
+  (await compareRequestWithRecords(deps, db, decision))?.differences ?? null
 
 export async function findRequestSourceChanges(
   deps: Deps,

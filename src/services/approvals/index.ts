@@ -134,6 +134,9 @@ export const approvals: Module = {
       },
     },
   },
+  jobs: {
+    'decision.store-facts': async (...job) => (await import('./store-facts.job.ts')).storePendingRequestFacts(...job),
+  },
   editableRequests: listEditableRequestDocuments,
   editionApprovals: listEditionApprovals,
   signedScans: listSignedScanUrls,
