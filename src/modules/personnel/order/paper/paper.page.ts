@@ -219,9 +219,9 @@ export async function loadSubmittedOrderText(db: Reader, order: OrderTable) {
 
 /**
  * Options for rendering an order. `deps` is needed for a draft, whose terms are not frozen yet, and `on` selects the
- * names valid on that date.
+ * names valid on that date. `omitsCancelled` is set for a cancellation that was submitted without its people.
  */
-type RenderOptions = {deps?: Deps; on?: Day | undefined}
+type RenderOptions = {deps?: Deps; on?: Day | undefined; omitsCancelled?: boolean}
 
 async function readPeople(db: Reader, order: OrderTable, {deps, on}: RenderOptions) {
   const lines = await listOrderLines(db, order.id)
@@ -256,14 +256,19 @@ async function readPeople(db: Reader, order: OrderTable, {deps, on}: RenderOptio
   return {people, named: [...named('Official', names), ...named('Unit', units)]}
 }
 
+/** The key in a request's `names` which says that its order names the people of the order that it cancels. */
+export const cancelledPeopleMark = 'namesCancelled'
+
+/** Reads the people of the order that this one cancels. An open cancellation must not name those of a secret order. */
+export async function readCancelledPeople(db: Reader, order: OrderTable, options: RenderOptions = {}) {
+  const original = order.kind === 'cancel' ? await orderById(db, order.correctsOrderId ?? '') : undefined
+  return original && original.secret <= order.secret ? readPeople(db, original, options) : null
+}
+
 async function readContent(db: Reader, order: OrderTable, options: RenderOptions = {}) {
   const {people, named} = await readPeople(db, order, options)
   const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
-  // An open cancellation must not name the people of a secret order.
-  const cancelled =
-    order.kind === 'cancel' && original && original.secret <= order.secret
-      ? await readPeople(db, original, options)
-      : null
+  const cancelled = options.omitsCancelled ? null : await readCancelledPeople(db, order, options)
   const cited =
     order.kind === 'special-pay' ? await orderById(db, parseSalaryIncreaseTerms(order)?.waitsFor[0] ?? '') : undefined
   const {text, facts, ...figures} = order.salaryRoundId
@@ -282,8 +287,9 @@ async function readContent(db: Reader, order: OrderTable, options: RenderOptions
 }
 
 async function drawOrder(db: Reader, order: OrderTable, drawing: RenderOptions = {}): Promise<BuiltDocument> {
-  const {figures, named, ...content} = await readContent(db, order, drawing)
   const request = await findSubmittedOrderRequest(db, order)
+  const omitsCancelled = request !== null && !(cancelledPeopleMark in request.names)
+  const {figures, named, ...content} = await readContent(db, order, {...drawing, omitsCancelled})
   const common = {...figures, hasNationalIds: figures.increases.length > 0}
   if (request ? request.isLegacy : drawing.on !== undefined) {
     const {rows, ...sentences} = buildLegacyOrderText(order, content)

@@ -46,10 +46,12 @@ import {loadValuesBeforeOrder} from '../values-before.store.ts'
 import {buildOrderMemoBody} from './paper.memo.ts'
 import {
   buildOrderSigningCopies,
+  cancelledPeopleMark,
   findSubmittedOrderRequest,
   isOrderChangedBySigner,
   loadSubmittedOrderText,
   orderDocumentTemplate,
+  readCancelledPeople,
   requireOrderAuthor,
 } from './paper.page.ts'
 import {getThaiMoveVerb, hiringSubject, payWord, salaryWord} from './paper.people.ts'
@@ -225,6 +227,7 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const undone = await citeOriginalOrder(db, order)
   const {document, wording} = buildOrderMemoBody(order, lines, {kind, table, count: lines.length, warned, undone})
   const attached = await loadAttachedText(db, [order], frozen)
+  const cancelled = !frozen || cancelledPeopleMark in frozen ? await readCancelledPeople(db, order) : null
   return {
     unitId: order.unitId,
     unitName: unitOf(order.unitId),
@@ -241,8 +244,15 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
       อำนาจที่อ้าง: order.cites,
       ข้อควรตรวจสอบ: usedNames.warnings,
       บัญชีรายชื่อ: lines.map(toLineFacts),
+      ผู้มีชื่อในคำสั่งเดิม: cancelled?.people.map(({line, name, posting, oldUnit}) => ({
+        id: line.id,
+        ชื่อ: say(line.officialId, name),
+        ตำแหน่ง: formatPositionName(posting),
+        เลขที่ตำแหน่ง: posting.positionNumber ?? null,
+        สังกัด: posting.unitId ? say(posting.unitId, oldUnit) : null,
+      })),
     },
-    names: {...usedNames, ...attached.names},
+    names: {...usedNames, ...attached.names, ...(cancelled && {[cancelledPeopleMark]: 'yes'})},
   }
 }
 

@@ -108,6 +108,35 @@ test('the cancellation of an order about several people lists them in an annex, 
   t.regex((await hr.getJson('/personnel/orders')).json().items[0].names, /ปิติ.* และอีก 1 ราย$/)
 })
 
+test('a cancellation that was submitted without its people is issued without them', async (t) => {
+  const {deps, hr, governor, official, draft, issue, draftUndoing, send} = await setUp(t)
+  const cancellation = await draftUndoing(await issue(await draft([official.id])), 'cancel')
+  const {location} = await hr.post(`${cancellation}/proposal`, {route: 'governor'})
+  const namesPerson = async () =>
+    (await fetchPrintedDocumentText(hr, `${cancellation}/print`)).includes(official.firstName)
+  t.true(await namesPerson())
+  const request = await deps.db.selectFrom('decision').selectAll().where('state', '=', 'open').executeTakeFirstOrThrow()
+  const {namesCancelled: _, ...names} = JSON.parse(request.names ?? '{}')
+  await deps.db
+    .updateTable('decision')
+    .set({facts: null, names: JSON.stringify(names)})
+    .where('id', '=', request.id)
+    .execute()
+  t.is((await governor.post(`${location}/signature`, {outcome: 'approve', version: '1'})).status, 303)
+  t.is((await send(`${cancellation}/issue`, {})).status, 303)
+  t.false(await namesPerson())
+})
+
+test('a pending cancellation is outdated when the position of a person whom it names is corrected', async (t) => {
+  const {deps, hr, page, draft, inForce} = await setUp(t)
+  const recorded = await inForce({kind: 'resign', effectiveOn: '1/3/2570'})
+  const cancellation = await draft([], {kind: 'cancel', correctsOrderId: recorded.slice(-26)})
+  const request = (await hr.post(`${cancellation}/proposal`, {route: 'governor'})).location ?? ''
+  t.is((await page(request)).differences, null)
+  await deps.db.updateTable('officialPosting').set({positionTitle: 'นิติกร'}).execute()
+  t.regex((await page(request)).differences.items.join(), /→ นิติกร/)
+})
+
 test('the cancellation of a secret order is secret, and an open one from an earlier release hides its people', async (t) => {
   const {deps, hr, governor, deputy, official, draft, issue, draftUndoing, listPlaces} = await setUp(t)
   const original = await issue(await draft([official.id], {secret: 'yes'}))
