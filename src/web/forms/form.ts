@@ -24,7 +24,8 @@ type FieldKind =
   | 'file'
 
 /** A choice, with its label in the reader's language. `fixed`: ticked, and cannot be unticked. */
-export type Option = {value: string; label: string; help?: string; fixed?: boolean}
+/** `thai` names the text that quotes an official document, and so is Thai on English pages too. */
+export type Option = {value: string; label: string; help?: string; thai?: 'label' | 'help'; fixed?: boolean}
 
 /** One field as a page declares it: `label`, `help` and `blank` are message keys. */
 export type FieldDefinition = {
@@ -129,11 +130,12 @@ function buildHelpText(field: FieldDefinition, t: Translate): string | null {
 function shownOptions(field: FieldDefinition, chosen: readonly string[], conditions: NumberedVisibilityConditions) {
   const id = fieldElementId(field.name)
   const selected = new Set(chosen)
-  return (field.options ?? []).map(({value, label, help, fixed}, index) => ({
+  return (field.options ?? []).map(({value, label, help, thai, fixed}, index) => ({
     id: `${id}-${index}`,
     value,
     label,
     help: help ?? null,
+    ...(thai && {isLabelThai: thai === 'label', isHelpThai: thai === 'help'}),
     selected: fixed === true || selected.has(value),
     fixed: fixed ?? false,
     meets: conditions.metBy(field.name, value),
@@ -200,7 +202,8 @@ function fieldModel(
     describedBy: describing.map((part) => `${id}-${part}`).join(' '),
     optional: field.optional ?? false,
     neededWhen: field.neededWhen ? t(field.neededWhen) : null,
-    value: (field.other ? chosen.find(Boolean) : chosen[0]) ?? '',
+    // A field that was sent as buttons with a text box can come back as a text field.
+    value: chosen.find(Boolean) ?? '',
     checked: chosen.length > 0 && chosen[0] !== 'no' && chosen[0] !== '',
     options: shownOptions(field, field.other ? chosen.filter(Boolean).slice(0, 1) : chosen, conditions),
     other: buildOtherChoice(field, chosen, conditions, t),

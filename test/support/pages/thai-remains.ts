@@ -24,7 +24,7 @@ const allowedWords: Record<string, RegExp> = {
 
 /** Pages and exports that keep Thai, by route, with the reason. */
 const exceptions: [RegExp, string][] = [
-  [/^\/documents\/:kind\//, 'the title of the official document'],
+  [/^\/(documents\/:kind|signatures\/:id)\//, 'the title of the official document'],
   [
     /^\/(audit\/findings\/editions\/:id|damrongtham\/links\/:id|personnel\/certificates\/:id\/issue)$/,
     'the text, addressee or signature block of an official document',

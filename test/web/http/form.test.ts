@@ -23,6 +23,10 @@ test('a redisplayed form contains exactly the values that the user entered', (t)
   t.true(fields.agreed?.checked)
 })
 
+test('a name typed beside the last radio button is kept if the field comes back as a text field', (t) => {
+  t.is(form({name: ['', 'สมชาย']}).fields.name?.value, 'สมชาย')
+})
+
 test('a checkbox is shown as ticked only for the values yes and on', (t) => {
   for (const typed of [undefined, null, '', 'no', []]) t.false(form({agreed: typed}).fields.agreed?.checked)
   for (const typed of ['yes', 'on']) t.true(form({agreed: typed}).fields.agreed?.checked)

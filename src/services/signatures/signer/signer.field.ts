@@ -51,7 +51,8 @@ export function buildSignerWidget(signers: readonly OfferedSigner[], takesOther:
   const options = new Map<string, Option>()
   for (const {name, choice = name ?? '', lines = []} of signers) {
     const post = lines.slice(1).join(' ')
-    options.getOrInsert(choice, {value: choice, label: name || post || '–', ...(name && post && {help: post})})
+    const texts = name && post ? ({help: post, thai: 'help'} as const) : !name && ({thai: 'label'} as const)
+    options.getOrInsert(choice, {value: choice, label: name || post || '–', ...texts})
   }
   if (options.size === 0) return {}
   return {kind: 'radios', options: [...options.values()], ...(takesOther && {other: 'paperRecord.signer.other'})}
