@@ -17,6 +17,7 @@ import {endOrderMandatesOfRelinkedAccounts} from './mandate-by-order.ts'
 import {loadRoleAppointmentOrderTasks} from './role-order.tasks.ts'
 import {listStalledMandates} from './stalled-mandates.ts'
 
+export {loadDelegableMatters} from './delegable.ts'
 export {confirmMandate, loadUnitAndSubordinateIds, recordMandate} from './mandate.actions.ts'
 export {listMandates, type MandateRow} from './mandate.store.ts'
 export {type MandateState, mandateEndDate, mandatePath, mandateState} from './mandate.ts'

@@ -2,7 +2,7 @@
 // office. The text is saved when the order is submitted, and does not change afterwards.
 
 import {type Deps, type Reader, translator} from '#core'
-import {loadApprovalKinds} from '#services/approvals'
+import {loadDelegableMatters} from '#services/mandates'
 import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {formatBaht, spellOutBahtAmount} from '#thai'
 import {formatPositionName} from '../official/official.ts'
@@ -46,7 +46,7 @@ export async function describeAuthorityLimits(
   const isWholeOffice = power.agencies.length === 0 && (unitId === order.unitId || office === 'unit-head')
   const agencies = power.agencies.length > 0 ? power.agencies : [unitId]
   const units = await loadUnitLetterheads(db, agencies)
-  const kinds = await loadApprovalKinds(deps.modules)
+  const kinds = await loadDelegableMatters(deps.modules)
   const labels = matters.map((matter) =>
     matter === orderApprovalKindName ? t('order.fullName') : t(kinds.get(matter)?.label ?? matter),
   )

@@ -2,7 +2,7 @@
 
 import type {Deps, Translate, Tx} from '#core'
 import {orNotFound} from '#lib'
-import {loadApprovalKinds} from '#services/approvals'
+import {loadDelegableMatters} from '#services/mandates'
 import {fullName} from '#thai'
 import {type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
 import {omitFormFields} from '../../fields.ts'
@@ -168,7 +168,7 @@ async function loadLine(ctx: Ctx, deps: Deps, isNew: boolean) {
 
 /** Chooses the fields of an entry for the action that its order performs. */
 export async function loadOrderLineForm(deps: Deps, does: OrderAction | null) {
-  const matters = toMandateKind(does ?? '') && (await loadApprovalKinds(deps.modules))
+  const matters = toMandateKind(does ?? '') && (await loadDelegableMatters(deps.modules))
   const acting = matters && buildActingOrderLineFields([...matters.keys()])
   const fields: object = acting ?? (does === 'renew' ? contractRenewalLineFields : orderLineFields)
   return {does, matters, acting, fields}
