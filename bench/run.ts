@@ -29,6 +29,7 @@ const measures = [
   'uploads',
   'salary',
   'letters',
+  'signatures',
   'report-flood',
   'mail',
   'search',

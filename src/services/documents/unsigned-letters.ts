@@ -1,5 +1,5 @@
 // Lists an author's letters that are out for signature without an approval request.
-import {type Caller, type Deps, recordKinds} from '#core'
+import {type Caller, type Deps, recordKinds, yieldToEventLoop} from '#core'
 import {addDays, type Day, type Lang} from '#thai'
 import {pickDocumentSigner} from './draft/chosen-signer.ts'
 import {readSignatureFromModel, type SignatureBlock} from './draft/signing.ts'
@@ -73,6 +73,7 @@ export async function listUnsignedLetters(deps: Deps, caller: Caller, lang: Lang
     templates.get(kind)?.requireAuthor?.(deps, db, caller, subjectId).catch(nullIfRefused)
   const letters: UnsignedLetter[] = []
   for (const row of await listCopiesForSigning(db, from)) {
+    await yieldToEventLoop()
     const template = templates.get(row.kind)
     const author = await findAuthor(row.kind, row.subjectId)
     if (!template || author?.stage !== 'draft') continue
@@ -84,6 +85,7 @@ export async function listUnsignedLetters(deps: Deps, caller: Caller, lang: Lang
     letters.push({...row, ...letter, form: author.signatureForm ?? letter.href})
   }
   for (const {edition, issuedOn, ...row} of await listUnnumberedEditions(db, from)) {
+    await yieldToEventLoop()
     const author = await findAuthor(row.kind, row.subjectId)
     if (author?.stage !== 'unsigned' || !(await canEditDocumentWording(db, author.stage, row))) continue
     const archived = await loadDocumentEdition(db, row.kind, row.subjectId, edition)
