@@ -12,7 +12,6 @@ import {
   isSamePerson,
   listSigners,
   loadOfficeNames,
-  type PaperDocumentDetails,
   readStatedCapacity,
   requiredScansField,
   type StatedSigner,
@@ -168,13 +167,16 @@ export async function correctPriorPaperApproval(
   tx: Tx,
   deps: Deps,
   record: ApprovedRecord & {paperNumber?: string | null},
-  facts: Pick<PaperDocumentDetails, 'doneOn' | 'signer'> & {paperNumber?: string | null},
+  facts: StatedSigner & {doneOn: Day; paperNumber?: string | null | undefined},
 ): Promise<void> {
   const {decision, step} = await requirePriorPaperApproval(tx, record)
   const {doneOn: on} = facts
   const signer = facts.signer ?? step.signedByName ?? ''
   const former = readSignatureLines(step.signature ?? '[]')
-  const stated = step.unverified !== 0 && signer === step.signedByName ? readStatedCapacity(former) : {}
+  const kept = step.unverified !== 0 && signer === step.signedByName ? readStatedCapacity(former) : {}
+  // The form still sends the former signer's capacity if a listed signer was chosen instead.
+  const isListed = signer !== step.signedByName && (await findSignerByName(tx, deps, step, {doneOn: on, signer}))
+  const stated = facts.signerCapacity && !isListed ? facts : kept
   const {columns} = await buildBlock(tx, deps, step, {...stated, doneOn: on, signer})
   await updateSignature(tx.db, {id: step.signatureId ?? ''}, {...columns, signer, doneOn: on})
   await updateDecisionStep(tx.db, step.id, {sinceOn: on})

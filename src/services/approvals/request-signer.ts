@@ -106,7 +106,7 @@ export async function listExpectedSigners(
 }
 
 /** Leaves out the delegates if the step decides a request that a delegate cannot approve. */
-export async function excludeBarredDelegates<Offered extends Pick<Signer, 'capacity'>>(
+export async function excludeBarredDelegates<Offered extends Partial<Pick<Signer, 'capacity'>>>(
   deps: SignerDeps,
   db: Reader,
   step: DecisionStepTable,

@@ -9,6 +9,7 @@ import {
   buildSignerWidget,
   type DatedSignature,
   hasInterestInDocument,
+  listWithdrawnScanIds,
   parseScanIds,
   pickBlock,
   readStatedCapacity,
@@ -43,7 +44,7 @@ import {
 import {storeRequestScan} from './on-paper.actions.ts'
 import {checkStepSigner, loadRequestConflictsOfInterest, loadStepSigningPolicy} from './paper-signature.ts'
 import {maskRequestReason} from './remarks.ts'
-import {listStepSigners} from './request-signer.ts'
+import {excludeBarredDelegates, listStepSigners} from './request-signer.ts'
 import {
   findReopeningProblem,
   listWithdrawableSignatures,
@@ -95,7 +96,9 @@ async function followSigner(
   const correction = {decisionId: id, on: signed.doneOn, from, to, reason}
   const kind = await loadApprovalKind(deps.modules, matter)
   await kind.correctSigner?.(tx, subjectId, correction, deps)
-  if (kind.printed) await replaceArchivedSignature(tx, {kind: kind.printed.name, subjectId}, correction)
+  // A corrected date archives the document again, with its new signer too.
+  if (kind.printed && signed.doneOn === step.signedOn)
+    await replaceArchivedSignature(tx, {kind: kind.printed.name, subjectId}, correction)
 }
 
 async function loadStepEditor(deps: Deps, {actor, ability}: Caller, stored: SignatureTable): Promise<SignatureEditor> {
@@ -127,6 +130,7 @@ async function loadStepEditor(deps: Deps, {actor, ability}: Caller, stored: Sign
   const files = decision.readable
     ? await listFileViewsForUser(deps, ability, {subject: 'Decision', id}, translator('th'))
     : []
+  const withdrawnScanIds = await listWithdrawnScanIds(db, id)
 
   async function lock(tx: Tx) {
     const locked = await lockVisibleDecision(tx, id)
@@ -150,8 +154,8 @@ async function loadStepEditor(deps: Deps, {actor, ability}: Caller, stored: Sign
     fields: dating ? {doneOn: field.date(signedPaperFieldOptions.date)} : {},
     follows: async (reader, t) => (await dating?.follows(reader, decision.subjectId, t)) ?? [],
     power,
-    buildSignerWidget: async () => buildSignerWidget(signers, true),
-    listScans: () => files.filter(({href}) => href),
+    buildSignerWidget: async () => buildSignerWidget(await excludeBarredDelegates(deps, db, step, signers), true),
+    listScans: () => files.filter((file) => file.href && !withdrawnScanIds.includes(file.id)),
     async check({scans = [], wrongScans = [], ...input}) {
       const problems: Problem[] = []
       const doneOn = input.doneOn ?? signature.doneOn

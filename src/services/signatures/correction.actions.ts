@@ -7,7 +7,7 @@ import {buildFieldError} from '#web/fields'
 import {toPaperEventFields} from './signature.actions.ts'
 import {listSignaturesWithScan, stampRecording, updateSignature} from './signature.store.ts'
 import {buildSignatureEvent, parseScanIds} from './signature.ts'
-import type {SignatureEditor, SignatureInput} from './signature-editor.ts'
+import {isCorrecting, type SignatureEditor, type SignatureInput} from './signature-editor.ts'
 import {hasInterestInDocument} from './signer/policy.ts'
 import {validateSignerPost} from './signer/signer.field.ts'
 import type {SignatureTable} from './tables.ts'
@@ -23,7 +23,7 @@ const listChangedValues = ({values}: Editor, input: object): string[] =>
 
 /** Validates what all corrections share. A reason is required unless the user only adds something. */
 export function validateCorrection(editor: Editor, input: Partial<SignatureInput>, today: Day): Problem[] {
-  const {signature, values} = editor
+  const {values} = editor
   const scans = editor.listScans?.(translator('th')) ?? []
   const {doneOn, wrongScans = [], reason} = input
   const isReplacing =
@@ -36,7 +36,9 @@ export function validateCorrection(editor: Editor, input: Partial<SignatureInput
     ...(wrongScans.every((id) => pluckIds(scans).includes(id))
       ? []
       : [buildFieldError('wrongScans', 'form.choiceUnknown')]),
-    ...(signature && isReplacing && reason === null ? [buildFieldError('reason', 'paperRecord.problem.reason')] : []),
+    ...(isCorrecting(editor) && isReplacing && reason === null
+      ? [buildFieldError('reason', 'paperRecord.problem.reason')]
+      : []),
   ]
 }
 
@@ -54,7 +56,8 @@ export async function correctSignature(tx: Tx, deps: Deps, editor: Editor, input
   const changes = Object.fromEntries(columns.map((name) => [name, input[name]]))
   const doneOn = editor.findSigningDay?.(input) ?? input.doneOn ?? signature?.doneOn ?? tx.today
   const paper = {doneOn, paperNumber: input.paperNumber, signer: input.signer}
-  if (changed.length > 0) await editor.correctRecord?.(tx, paper)
+  const {signerCapacity, signerPost} = input
+  if (changed.length > 0) await editor.correctRecord?.(tx, {...paper, signerCapacity, signerPost})
 
   const losesGuardedScan =
     wrongScans.length > 0 && (Boolean(signature?.comparedByName) || hasInterestInDocument(tx.actor, power ?? {}))

@@ -1,6 +1,6 @@
 // Loads the editor of a signature. A paper from which a record was entered gets its editor from its handler's hooks.
-import {type Caller, type Deps, recordKinds, translator} from '#core'
-import {forbidden, notFound, orNotFound} from '#lib'
+import {type Caller, type Deps, listDeclaredDocuments, recordKinds, translator} from '#core'
+import {forbidden, notFound, orNotFound, readJson} from '#lib'
 import {listFileViews} from '#services/files'
 import {findReadableRecordIds} from '#services/history'
 import {saveCorrection} from './correction.actions.ts'
@@ -9,6 +9,7 @@ import {commonPaperRecordFields} from './signature.fields.ts'
 import {signatureById} from './signature.store.ts'
 import {findSignatureHandler, loadPaperEntryLabel, loadSignatureHandler, parseScanIds} from './signature.ts'
 import type {SignatureEditor} from './signature-editor.ts'
+import {readStatedCapacity} from './signer/signature-block.ts'
 import {signerField} from './signer/signer.field.ts'
 import type {DatedSignature} from './tables.ts'
 import {pickBlock} from './verification.actions.ts'
@@ -34,6 +35,9 @@ async function loadEntryEditor(deps: Deps, {actor, ability}: Caller, entry: Date
   if (!(await mayKeep?.(db, ability, entry))) throw forbidden()
   const kind = recordKinds(deps).get(subject)
   const files = await listFileViews(deps, subject, subjectId, translator('th'))
+  // An approval prints the capacity of a signer who is not listed.
+  const isApproval = listDeclaredDocuments(deps.modules).some(({paper, approval}) => approval && paper?.[entry.act])
+  const capacity = isApproval && entry.lines && readStatedCapacity(entry.unverified === 0 ? [] : readJson(entry.lines))
   return {
     signature: entry,
     target: entry,
@@ -44,7 +48,7 @@ async function loadEntryEditor(deps: Deps, {actor, ability}: Caller, entry: Date
       const name = (await kind?.names?.(db, [subjectId], lang))?.get(subjectId)
       return {name: name || what, about: t('paperRecord.about', {what, day: doneOn})}
     },
-    values: {doneOn, paperNumber, signer},
+    values: {doneOn, paperNumber, signer, ...capacity},
     fields: {doneOn: commonPaperRecordFields.doneOn, ...(signer !== null && {signer: signerField})},
     power: (await power?.({...deps, actor}, entry)) ?? {holders: async () => []},
     listScans: () => files.filter(({id}) => parseScanIds(entry).includes(id)),

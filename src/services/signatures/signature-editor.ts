@@ -16,9 +16,14 @@ export type SignatureInput = StatedSigner &
     reason: string | null
   }
 
+export const isCorrecting = ({signature, isStatedInRecord}: SignatureEditor): boolean =>
+  Boolean(signature || isStatedInRecord)
+
 export type SignatureEditor = {
   /** The stored signature. It is missing if the form records the signature for the first time. */
   signature: SignatureTable | undefined
+  /** Set if the record states a signature although none is stored, so that the form corrects it and needs a reason. */
+  isStatedInRecord?: boolean
   /** The signature's type, and what it belongs to. */
   target: SignatureTarget
   version: number
@@ -48,7 +53,7 @@ export type SignatureEditor = {
   questions?(input: SignatureInput): Promise<Message[]>
   follows?(db: Reader, t: Translate): Promise<LabelledDerivedValue[]>
   /** Writes a changed date, number or signer into the record, before the signer is checked against that record. */
-  correctRecord?(tx: Tx, paper: PaperDocumentDetails): Promise<void> | undefined
+  correctRecord?(tx: Tx, paper: PaperDocumentDetails & StatedSigner): Promise<void> | undefined
   /** Stores the checked `changes` and the scans, and brings the paper's record or archive into line. */
   save(tx: Tx, changes: Partial<SignatureTable>, input: SignatureInput): Promise<void>
   withdrawal?: {

@@ -25,7 +25,7 @@ import {
 } from './signature.fields.ts'
 import {lockSignature} from './signature.store.ts'
 import {signaturePath} from './signature.ts'
-import type {SignatureEditor} from './signature-editor.ts'
+import {isCorrecting, type SignatureEditor} from './signature-editor.ts'
 import {buildCapacityWidgets, optionalSignerField, signerCapacityFields, signerWidget} from './signer/signer.field.ts'
 
 const removable = field.asRemovableField
@@ -100,9 +100,16 @@ export function addSignatureForm(router: Routes, deps: Deps, path: string, loadE
         ? `${signaturePath(signature.id)}/correction`
         : null,
     fields,
-    adapt({signature, values, fields: own}) {
+    adapt(editor) {
+      const {values, fields: own, listScans} = editor
+      // Without a scan to add, every correction replaces something.
+      const reason = isCorrecting(editor) ? !listScans && {reason: correctionReason} : {reason: null}
       const absent = Object.keys(fields).filter((name) => !(name in values) && !/scans$|^reason$/i.test(name))
-      return {...Object.fromEntries(absent.map((name) => [name, null])), ...(!signature && {reason: null}), ...own}
+      return {
+        ...Object.fromEntries(absent.map((name) => [name, null])),
+        ...reason,
+        ...own,
+      }
     },
     async widgets({power, listScans, hasSingleScan, buildSignerWidget}, t, {state}) {
       const context = {...deps, actor: state.caller.actor}
@@ -118,13 +125,16 @@ export function addSignatureForm(router: Routes, deps: Deps, path: string, loadE
     },
     values: ({values}) => values,
     suggest: (editor, ctx) => editor.suggest?.(ctx),
-    async page({signature, about, callout, withdrawal}, t) {
+    async page(editor, t) {
+      const {signature, about, callout, withdrawal} = editor
       const items = [{text: t('paperRecord.panel.withdraw'), href: `${signaturePath(signature?.id ?? '')}/withdrawal`}]
       const isOffered = withdrawal && !(await withdrawal.findProblem?.())
       const toWithdraw = isOffered ? {tone: 'info', title: t('paperRecord.withdrawal.offer'), text: null, items} : null
-      const key = signature ? 'paperRecord.form.correction' : 'paperRecord.form.record'
+      const key = isCorrecting(editor) ? 'paperRecord.form.correction' : 'paperRecord.form.record'
       return {
-        title: t(`${key}.title`),
+        title: t(
+          isCorrecting(editor) && !editor.listScans ? 'paperRecord.form.correction.titleNoScan' : `${key}.title`,
+        ),
         lead: t(`${key}.lead`, {about}),
         callout: (await callout?.(t)) ?? toWithdraw,
       }
@@ -139,7 +149,7 @@ export function addSignatureForm(router: Routes, deps: Deps, path: string, loadE
       const scans = editor.listScans ? input.scans.slice(0, editor.hasSingleScan ? 1 : undefined) : []
       await correctSignature(tx, deps, editor, {...withKeptValues(editor, input, submission.ctx), scans})
     },
-    flash: (_, {signature}) => (signature ? 'paperRecord.form.correction.said' : 'paperRecord.form.record.said'),
+    flash: (_, editor) => (isCorrecting(editor) ? 'paperRecord.form.correction.said' : 'paperRecord.form.record.said'),
   })
 }
 
@@ -149,7 +159,7 @@ export const signatureRoutes: PageRouteRegistrar = (router, deps) => {
 
   const {lock, ...shared} = declareForm(deps, async (reading, ctx) => {
     const editor = await loadStoredSignature(reading, ctx)
-    if (!editor.withdrawal) throw forbidden()
+    if (!editor.withdrawal) throw forbidden('paperRecord.problem.notWithdrawable')
     return editor
   })
   createForms(router, deps)('withdrawal', {

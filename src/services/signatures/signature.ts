@@ -14,6 +14,7 @@ import {type Message, readJson} from '#lib'
 import type {LabelledDerivedValue, Upload} from '#web'
 import type {SignatureEditor} from './signature-editor.ts'
 import type {SignerCheckContext, SigningPolicy} from './signer/policy.ts'
+import type {StatedSigner} from './signer/signature-block.ts'
 import type {DatedSignature, PaperDocumentDetails, SignatureTable} from './tables.ts'
 
 declare module '#core' {
@@ -73,7 +74,7 @@ export type SignatureHandler = {
   /** Returns the questions that the user must confirm before the corrected details are saved. */
   questions?(db: Reader, entry: DatedSignature, facts: PaperDocumentDetails): Promise<Message[]>
   /** Locks the record and writes the corrected facts into it. @throws Refusal invalid at `doneOn`; conflict */
-  correct?(tx: Tx, entry: DatedSignature, facts: PaperDocumentDetails, deps: Deps): Promise<void>
+  correct?(tx: Tx, entry: DatedSignature, facts: PaperDocumentDetails & StatedSigner, deps: Deps): Promise<void>
   /**
    * Undoes an action that was entered from a signed paper, such as an approval. Locks the affected record and restores
    * its earlier state.

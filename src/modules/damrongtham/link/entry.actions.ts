@@ -231,7 +231,7 @@ export async function correctReferralSignatureDate(
     ({kind, onDay}) => isReferralEntryTypeName(kind) && referralEntryTypes[kind].by === 'answer' && onDay < on,
   )
   if (earlier) throw invalidField('doneOn', 'link.problem.afterNews', {day: earlier.onDay})
-  await referralEntity.change(tx, link, {sentOn: on}, 'corrected', {reason})
+  await referralEntity.change(tx, link, {sentOn: on}, 'letter-corrected', {reason})
   await recomputeReferral(tx, deps, id, reason)
   await archiveIssuedDocument(tx, deps, referralLetterTemplate, id, {on, reason, isSamePaper: true})
 }

@@ -74,7 +74,7 @@ export const referralSentOnPaperHandler: SignatureHandler = {
     if (doneOn < link.readyOn) throw invalidField('doneOn', 'counter.notBefore', {day: link.readyOn})
     if (day && doneOn > day) throw invalidField('doneOn', 'counter.notAfter', {day})
     if (paperNumber === null) throw invalidField('paperNumber', 'form.required')
-    await referralEntity.change(tx, link, {sentOn: doneOn, letter: paperNumber}, 'corrected')
+    await referralEntity.change(tx, link, {sentOn: doneOn, letter: paperNumber}, 'letter-corrected')
     await recomputeReferral(tx, deps, link.id)
   },
   async withdraw(tx, {subjectId}, reason) {

@@ -157,7 +157,9 @@ export const agreementChangeOnPaperHandler: SignatureHandler = {
     await agreementChanges.change(tx, change, {makerSignedOn, signedOn: doneOn}, 'signature-corrected', {
       unitId: row.unitId,
     })
-    const last = hasExternalReceivingParty(row) ? {doneOn: makerSignedOn, signer: null} : {doneOn, signer: facts.signer}
+    const last = hasExternalReceivingParty(row)
+      ? {doneOn: makerSignedOn, signer: null}
+      : {...facts, paperNumber: undefined}
     await correctPriorPaperApproval(tx, deps, {...entry, decisionId: change.decisionId}, last)
     if (change.edition === row.edition)
       await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: doneOn, isSamePaper: true})

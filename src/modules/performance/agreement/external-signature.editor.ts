@@ -69,6 +69,7 @@ export async function loadExternalSignatureEditor(
 
   return {
     signature,
+    isStatedInRecord: true,
     target,
     version,
     href: agreementPath(id),

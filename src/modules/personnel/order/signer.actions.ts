@@ -1,7 +1,7 @@
 // Checks who may sign an order, and when a second person must verify the record against the signed paper.
 
 import type {Deps, Reader, Tx} from '#core'
-import {forbidden, invalid, pluckIds} from '#lib'
+import {forbidden, invalid, invalidField, pluckIds} from '#lib'
 import {findExpectedSigner, listDecisionSteps, loadApprovalKinds, type RequestDocument} from '#services/approvals'
 import {type SignatureBlock, toDocumentView} from '#services/documents'
 import {filesOfRecord} from '#services/files'
@@ -14,6 +14,7 @@ import {
   identifySigner,
   isSamePerson,
   type PersonIdentity,
+  readStatedCapacity,
   recordSignature,
   type SignerCheckContext,
   type SigningPolicy,
@@ -27,6 +28,7 @@ import {listOrderLinesSharingApproval, listOrdersSharingApproval} from './folder
 import {loadSalaryRoundHooks} from './increase/increase.ts'
 import {listOrderLines, loadOrderApprover, orderById} from './order.store.ts'
 import {formatOrderNumber, grantsMandate, orderApprovalKindName, undoesAnotherOrder} from './order.ts'
+import {splitSignerPost} from './paper/paper.text.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /**
@@ -262,6 +264,12 @@ export async function recordOrderSignature(
   const on = {subjectId: order.id, unitId: order.unitId}
   const power = await loadSigningAuthority(buildSignerCheckContext(tx, deps), order)
   const paper = {doneOn: order.orderedOn ?? tx.today, signer: order.signedByName, paperNumber: null}
+  if (order.kind === 'delegate' && order.origin === 'own') {
+    const {holder} = await identifySigner(buildSignerCheckContext(tx, deps), power, paper.signer ?? '', paper.doneOn)
+    const stated = readStatedCapacity(['', ...splitSignerPost(order.signedByPost ?? '')]).signerCapacity
+    if ([holder?.capacity, stated].includes('delegated'))
+      throw invalidField(field, 'decision.problem.delegateOfDelegate')
+  }
   await withdrawSignatures(tx, on)
   await recordSignature(tx, deps, 'order-signed', on, paper, {
     power: {

@@ -10,8 +10,10 @@ import {
 } from '../../../support/modules/audit/audit-paper.ts'
 import {postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
 import {auditableInput, riskScoreInput} from '../../../support/modules/audit/auditables.ts'
+import {prefilledValues} from '../../../support/modules/personnel/official-form.ts'
 import {submitWithReason} from '../../../support/pages/retype.ts'
 import {findStepWithdrawalPath} from '../../../support/services/signatures.ts'
+import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const paper = {...paperApprovalInput, riskAssessedOn: '20/8/2569'}
 const published = {publishedOn: '28/9/2569', publishedLetter: 'ยส 0017.5/ว 42'}
@@ -121,6 +123,23 @@ test('a charter approval that was signed on paper can be entered and corrected, 
   await recordOwn(`${charter}/from-paper`, paperApprovalInput)
   await record(`${charter}/review`, {reviewedOn: '5/1/2570', result: 'fit'}, [])
   t.regex(await refused((await mark(charter, 'อนุมัติ')).withdraw, {reason}, []), /ฉบับแก้ไขแทน/)
+})
+
+test('an unlisted signer of an approval from paper keeps the stated capacity through corrections', async (t) => {
+  const {chief, staff, record, mark} = await setUpAuditUnitWithDraftPlan(t)
+  await staff('governor', 'นายวิชัย ปกครองดี')
+  const charter = await postAndAssertAccepted(t, chief, '/audit/charter', {text: 'กฎบัตร'})
+  const acting = {signer: 'นายมานะ แทนคุน', signerCapacity: 'acting-for', signerPost: 'ปลัดจังหวัด'}
+  await record(`${charter}/from-paper`, {...paperApprovalInput, ...acting, doneOn: '15/1/2570'})
+  const {correct} = await mark(charter, 'อนุมัติ')
+  for (const [typed, expected] of [
+    [{signer: 'นายมานะ แทนคุณ'}, /\(นายมานะ แทนคุณ\)\s+ปลัดจังหวัด รักษาราชการแทน\s+ผู้ว่า/],
+    [{signerPost: 'รองผู้ว่าราชการจังหวัด'}, /\(นายมานะ แทนคุณ\)\s+รองผู้ว่าราชการจังหวัด รักษาราชการแทน\s+ผู้ว่า/],
+    [{signer: 'นายวิชัย ปกครองดี'}, /\(นายวิชัย ปกครองดี\)\s+ผู้ว่า/],
+  ] as const) {
+    await record(correct, {...prefilledValues((await readPageJson(chief, correct)).form), ...typed, reason}, [])
+    t.regex(await fetchPrintedDocumentText(chief.client, `${charter}/print`), expected)
+  }
 })
 
 test('a long-term plan approval that was signed on paper can be entered and corrected, and can be withdrawn until an annual plan cites the plan', async (t) => {

@@ -1,7 +1,9 @@
 import test from 'ava'
 import {transact} from '#core'
 import {recordReferralEntry} from '#modules/damrongtham/link/entry.actions.ts'
+import {referralLetterTemplate} from '#modules/damrongtham/link/letter.paper.ts'
 import {referralEntryFields} from '#modules/damrongtham/link/link.fields.ts'
+import {listDocumentEditions} from '#services/documents'
 import {parseFields} from '#web'
 import type {Client} from '../../../support/app.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
@@ -201,11 +203,19 @@ test('correcting the date of a signature on paper keeps the letter’s number an
     t.deepEqual(fieldsOf((await correct(head, doneOn)).text), ['doneOn'], doneOn)
   await deps.db.updateTable('roleGrant').set({fromDay: '2027-01-18'}).where('id', '=', chief!.id).execute()
   t.regex((await correct(head, '17/1/2570')).text, /ไม่มีอำนาจลงนาม/)
+  const countEditions = async () => (await listDocumentEditions(deps.db, referralLetterTemplate.name, before.id)).length
+  const editions = await countEditions()
   t.regex(await submitAndConfirm(t, head, form, {doneOn: '18/1/2570'}), /2570/)
+  t.is(await countEditions(), editions + 1)
   t.like(await link.row(), {state: 'answered', sentOn: '2027-01-18', letter: before.letter})
   t.true((await link.row()).countsFrom! < before.countsFrom!)
   t.like(await link.paper(), {state: 'approved', closedOn: '2027-01-18'})
   t.regex((await head.getJson(`${link.address}/print`)).json().date, /^18 /)
   const late = await deps.db.selectFrom('signature').select('doneOn').where('subjectId', '=', id).execute()
   t.true(late.some(({doneOn}) => doneOn === '2027-01-18'))
+
+  const acting = {signer: 'นายสมหมาย มาใหม่', signerCapacity: 'acting-for', signerPost: 'นิติกร'}
+  await submitAndConfirm(t, head, form, {...acting, doneOn: '19/1/2570'})
+  t.is(await countEditions(), editions + 2, 'a new signer with a new date makes one edition')
+  t.regex((await head.get(`${link.address}/print`)).text, /สมหมาย/)
 })

@@ -7,7 +7,7 @@ import {
   readAgreementPage,
   setUpAgreementOffice,
 } from '../../../support/modules/performance/agreements.ts'
-import {postWithCurrentVersion} from '../../../support/modules/performance/appraisals.ts'
+import {postWithCurrentVersion, versionOf} from '../../../support/modules/performance/appraisals.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {submitWithReason} from '../../../support/pages/retype.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
@@ -159,7 +159,9 @@ test('an amendment of the province’s agreement takes effect once the ministry 
   t.like((await readAgreementPage(hr, path)).editions, [{signedOn: '2027-04-03'}])
   // Early releases stored no signature for the ministry.
   await office.deps.db.deleteFrom('signature').where('act', '=', 'agreement-signed').execute()
-  await postWithCurrentVersion(t, hr.client, links[1] ?? '', {signer: 'นายปลัด คนก่อน', doneOn: '2/4/2570'})
+  const earlier = {signer: 'นายปลัด คนก่อน', doneOn: '2/4/2570', version: await versionOf(hr.client, links[1] ?? '')}
+  t.is((await hr.client.post(links[1] ?? '', earlier)).status, 422, 'a reason is required')
+  await postWithCurrentVersion(t, hr.client, links[1] ?? '', {...slip, ...earlier})
   t.regex((await hr.client.get(`${path}/print`)).text, /\(นายปลัด คนก่อน\).*2 เมษายน/)
   const unsigned = await office.drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร'), fiscalYear: '2571'})
   t.is((await hr.client.post(`${unsigned}/signature/correction`, {...slip, version: '1'})).status, 409)

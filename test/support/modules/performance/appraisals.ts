@@ -101,7 +101,7 @@ export async function loadOfficialAppraisal(deps: Deps, officialId: string) {
   return {form, shares, address: path, share: (at = 0) => `${path}/shares/${shares[at]?.id}`}
 }
 
-const versionOf = async (client: Client, path: string): Promise<string> =>
+export const versionOf = async (client: Client, path: string): Promise<string> =>
   String((await client.getJson(path)).json().form.version)
 
 /** Submits a form with its current version, and asserts that it is accepted. */

@@ -1,5 +1,5 @@
 // Loads everything that an order's page shows.
-import {type Caller, type Deps, type Reader, translator} from '#core'
+import {type Caller, type Deps, type Reader, type Translate, translator} from '#core'
 import {readJson} from '#lib'
 import {
   buildApprovalScanNotes,
@@ -9,7 +9,7 @@ import {
 } from '#services/approvals'
 import {listFileViewsForUser} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {loadSignerNotes} from '#services/signatures'
+import {formatSignerNote, loadSignerNotes} from '#services/signatures'
 import {buildNormalisedSearchText, type Lang} from '#thai'
 import {loadRecordPanels} from '#web'
 import {unitDirectory} from '../../unit/unit-directory.ts'
@@ -22,6 +22,7 @@ import {describeAuthorityLimits} from '../line-terms.ts'
 import {canDraftOrders, isOrderAboutActor} from '../order.actions.ts'
 import {
   countOrderPeople,
+  findApprovingStep,
   listOrderLines,
   listOrderLinesPage,
   officialsByIds,
@@ -92,7 +93,7 @@ export async function loadOrderPage(
     appoints: (await resolveOrderAction(db, order)) === 'instate',
     directory: await unitDirectory(db),
     aboutReader: await isOrderAboutActor(db, caller.actor, order),
-    signerNote: (await loadSignerNotes(db, [order.id], translator(lang)))(order.signedByName, order.orderedOn),
+    signerNote: await loadOrderSignerNote(db, order, translator(lang)),
     problems,
     warnings,
     requestId: (await findPendingOrderRequest(db, order))?.id ?? order.decisionId,
@@ -155,4 +156,11 @@ async function acceptsAnnex(db: Reader, order: OrderTable): Promise<boolean> {
 async function problemsNow({db}: Deps, order: OrderTable): Promise<OrderLineProblems[]> {
   if (order.state === 'draft') return validateOrderBeforeIssue(db, order)
   return order.heldUp === null ? [] : readJson(order.heldUp)
+}
+
+/** Loads the note on an order's signature, which is that of its approval if the approver signed the order. */
+async function loadOrderSignerNote(db: Reader, order: OrderTable, t: Translate): Promise<string | null> {
+  const own = (await loadSignerNotes(db, [order.id], t))(order.signedByName, order.orderedOn)
+  const approval = !own && order.decisionId ? await findApprovingStep(db, order.decisionId) : undefined
+  return approval && approval.signedByName === order.signedByName ? formatSignerNote(approval, t) : own
 }

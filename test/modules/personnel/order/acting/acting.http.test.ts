@@ -1,11 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
 import {fixedDateClock} from '#lib'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {mandatesInForce} from '#services/accounts/mandate/mandate.store.ts'
 import type {JobRun} from '#services/jobs'
 import {addDays, bangkokDay} from '#thai'
 import {consoleCaller} from '../../../../support/console.ts'
-import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {insertOfficialFromForm, prefilledValues} from '../../../../support/modules/personnel/official-form.ts'
 import {deputyName, insertDeputyWithMandates} from '../../../../support/services/deputy.ts'
 import {
   loadLastSignatureLines,
@@ -150,6 +151,26 @@ test('a delegation order can be approved by the post holder but not by a delegat
   t.regex(refused.text, /ผู้รับมอบอำนาจไม่สามารถมอบอำนาจต่อได้/)
   t.is((await signRequestOnScreen(office, office.governor, paper ?? '', {outcome: 'approve'})).status, 303)
   t.is((await hr.client.getJson(location ?? '')).json().badge.label, 'อนุมัติแล้ว รอออกเลข')
+
+  const send = async (form: string, typed: object) =>
+    hr.client.post(form, {...prefilledValues((await hr.client.getJson(form)).json().form), ...typed} as never)
+  const asDelegate = {signedByName: 'นายสมชาย ใจดี', signedByPost: 'ปลัดจังหวัด'}
+  t.regex((await send(`${location}/issue`, asDelegate)).text, /ผู้รับมอบอำนาจไม่สามารถมอบอำนาจต่อได้/)
+  t.is((await send(`${location}/issue`, {})).status, 303)
+  const unlisted = {signer: 'นายสมหมาย มาใหม่', signerPost: 'ปลัดจังหวัด', reason: 'เลือกผิด'}
+  const correct = (signerCapacity: string) => send(`${location}/signer/correction`, {...unlisted, signerCapacity})
+  t.regex((await correct('delegated')).text, /ผู้รับมอบอำนาจไม่สามารถมอบอำนาจต่อได้/)
+  t.is((await correct('acting-for')).status, 303)
+})
+
+test('a delegation order can be limited to every matter that a mandate can', async (t) => {
+  const {hr, line} = await house(t)
+  const head = {kind: 'delegate', subject: 'มอบอำนาจ', effectiveOn: '20/1/2570'}
+  const {location = ''} = await hr.client.post('/personnel/orders', head)
+  t.is((await hr.client.post(`${location}/lines`, line({matters: 'audit-letters'}) as never)).status, 303)
+  t.true(
+    (await hr.client.get(`${location}/print`)).text.includes(translator('th')('audit.delegableDocuments').slice(0, 6)),
+  )
 })
 
 for (const kind of ['delegated', 'acting-for'] as const)

@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
 import type {Client} from '../../../../support/app.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../../../support/modules/personnel/comparison.ts'
 import {insertOfficialFromForm, prefilledValues} from '../../../../support/modules/personnel/official-form.ts'
@@ -209,6 +210,7 @@ test('a signature can be withdrawn until the order is numbered, and its scan is 
   t.is((await send(withdraw, {reason})).status, 303)
   const again = await record(governor.accountId)
   const {files, steps} = await page(request)
+  t.is((await page(again)).form.fields.wrongScans.options.length, 1, 'the withdrawn scan cannot be removed')
   t.deepEqual(files.map(({name}: Typed) => name?.endsWith('(ถอนการลงนามแล้ว)')).sort(), [false, true])
 
   t.is((await send(`${order}/issue`, {})).status, 303)
@@ -222,6 +224,14 @@ test('the history of a corrected signer shows no value that stayed the same', as
   const {request, record} = await propose()
   t.is((await send(await record(governor.accountId), {signer: deputy.accountId, reason})).status, 303)
   t.deepEqual((await hr.get(request)).text.match(/[^\s>]+ → [^\s<]+/g), [`${governorName} → นายวีระ`])
+})
+
+test('an order’s page says so if its approver is not listed', async (t) => {
+  const {hr, send, propose} = await setUp(t)
+  const {order, record} = await propose()
+  await record('นายสมหมาย มาใหม่', {signerCapacity: 'acting-for', signerPost: 'ปลัดจังหวัด'})
+  t.is((await send(`${order}/issue`, {})).status, 303)
+  t.true((await hr.get(order)).text.includes(translator('th')('paperRecord.signer.unverified')))
 })
 
 async function draftOrder({hr, official}: Awaited<ReturnType<typeof setUp>>) {
