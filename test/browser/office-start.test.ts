@@ -72,7 +72,7 @@ test.serial(
     await hr.getByLabel('สมศรี').check()
     await hr.locator('[name="doneOn"]').fill('4/1/2560')
     await hr.getByLabel('เลขที่คำสั่ง').fill('12/2570')
-    await hr.getByLabel('ชื่อผู้ลงนาม').fill('นายสมชาย ใจดี')
+    await hr.locator('[name=signer][type=text]').fill('นายสมชาย ใจดี')
     const scan = {name: 'คำสั่ง.pdf', mimeType: 'application/pdf', buffer: Buffer.from(sampleFileBytes.pdf)}
     async function send() {
       await hr.locator('[name="scans"]').setInputFiles(scan)

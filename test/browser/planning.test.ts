@@ -193,7 +193,14 @@ test.serial(
       .locator('tbody tr', {hasText: '2571'})
       .getByRole('link', {name: /^บันทึกผล/})
       .click()
+    await office.locator('[data-other]').check()
+    await office.locator('[name=signerCapacity]').selectOption('acting-for')
+    await office.locator('[name=signerPost]').fill('ปลัดจังหวัด')
     await office.getByRole('radio', {name: 'ปฏิบัติราชการแทน'}).check()
+    const hidden = await Array.fromAsync(['signerCapacity', 'signerPost'], (name) =>
+      office.locator(`[name=${name}]`).inputValue(),
+    )
+    t.deepEqual(hidden, ['holder', ''], 'a listed signer does not inherit what was typed for another')
     await textboxByLabel(office, 'วันที่ลงนามบนกระดาษ').fill('15 ม.ค. 2570')
     await answer(office, 'อนุมัติ').check()
     await button(office, 'บันทึกผล').click()
@@ -202,8 +209,8 @@ test.serial(
     await office
       .locator('input[type=file]')
       .setInputFiles({name: 'slip.pdf', mimeType: 'application/pdf', buffer: signedApprovalSlipPdf})
-    await button(office, 'แนบภาพสแกน').click()
-    await office.getByText('แนบภาพสแกนแล้ว').waitFor()
+    await button(office, 'บันทึก').click()
+    await office.getByText('แก้ไขรายการแล้ว').waitFor()
 
     await chief.goto(plan)
     await chief.getByText('อนุมัติแล้ว', {exact: true}).first().waitFor()

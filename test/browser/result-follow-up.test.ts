@@ -17,8 +17,10 @@ test.serial(
     await page.getByText('บันทึกคำชี้แจงแล้ว').waitFor()
     await openActionsMenu(page)
     await page.getByRole('link', {name: 'อนุมัติเป็นเอกสาร'}).click()
-    const typed = {evidence: 'หนังสือหารือกรม', untilOn: '31/3/2570', doneOn: '21/12/2569', signer: 'นายปลัด กระทรวง'}
+    const typed = {evidence: 'หนังสือหารือกรม', untilOn: '31/3/2570', doneOn: '21/12/2569'}
     for (const [name, text] of Object.entries(typed)) await page.locator(`[name=${name}]`).fill(text)
+    await page.locator('[data-other]').check()
+    await page.locator('[name=signer][type=text]').fill('นายปลัด กระทรวง')
     await page
       .locator('[name=scans]')
       .setInputFiles({name: 'อนุมัติ.pdf', mimeType: 'application/pdf', buffer: sampleFileBytes.pdf})

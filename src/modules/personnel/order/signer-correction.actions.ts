@@ -67,11 +67,13 @@ export async function loadOrderSignatureEditor(deps: Deps, {ability}: Caller, id
   const approval = await findApprovingStep(db, order.decisionId ?? '')
   const capacity = readStatedCapacity(['', ...splitSignerPost(order.signedByPost ?? '')])
 
-  /** A listed signer gets their own position, unless the user has stated another. */
+  /** A listed signer gets their own position, and an unlisted one keeps the typed position, unless the user restates it. */
   async function toSignature(input: SignatureInput): Promise<SignatureBlock> {
     const isRestated = input.signerCapacity !== capacity.signerCapacity || input.signerPost !== capacity.signerPost
     const listed = signers.find(({name}) => isSameName(name, input.signer ?? ''))
     if (listed && !(isRestated && input.signer === order.signedByName)) return listed
+    if (!isRestated && !signers.some(({name}) => name === order.signedByName))
+      return {name: input.signer, lines: [`(${input.signer})`, order.signedByPost ?? '']}
     const names = await loadOfficeNames(deps, db, order.unitId, day)
     return {name: input.signer, lines: describeUnlistedSigner(input, 'governor', names).lines}
   }

@@ -14,7 +14,6 @@ import {
   identifySigner,
   isSamePerson,
   type PersonIdentity,
-  readStatedCapacity,
   recordSignature,
   type SignerCheckContext,
   type SigningPolicy,
@@ -28,7 +27,6 @@ import {listOrderLinesSharingApproval, listOrdersSharingApproval} from './folder
 import {loadSalaryRoundHooks} from './increase/increase.ts'
 import {listOrderLines, loadOrderApprover, orderById} from './order.store.ts'
 import {formatOrderNumber, grantsMandate, orderApprovalKindName, undoesAnotherOrder} from './order.ts'
-import {splitSignerPost} from './paper/paper.text.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /**
@@ -266,8 +264,7 @@ export async function recordOrderSignature(
   const paper = {doneOn: order.orderedOn ?? tx.today, signer: order.signedByName, paperNumber: null}
   if (order.kind === 'delegate' && order.origin === 'own') {
     const {holder} = await identifySigner(buildSignerCheckContext(tx, deps), power, paper.signer ?? '', paper.doneOn)
-    const stated = readStatedCapacity(['', ...splitSignerPost(order.signedByPost ?? '')]).signerCapacity
-    if ([holder?.capacity, stated].includes('delegated'))
+    if (holder?.capacity === 'delegated' || order.signedByPost?.includes('ปฏิบัติราชการแทน'))
       throw invalidField(field, 'decision.problem.delegateOfDelegate')
   }
   await withdrawSignatures(tx, on)

@@ -48,4 +48,4 @@ export function buildOrderHeadAndSignature(order: OrderTable, items: AnnexRow[],
 }
 
 /** Splits a signer's position into its printed lines. The line of a delegate or acting signer ends with the capacity. */
-export const splitSignerPost = (post: string): string[] => post.split(/(?<=ราชการแทน|รักษาการในตำแหน่ง) /)
+export const splitSignerPost = (post: string): string[] => post.split(/(?<=ราชการแทน|รักษาการในตำแหน่ง) ?(?=\S)/)

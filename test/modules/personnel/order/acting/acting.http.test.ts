@@ -154,8 +154,11 @@ test('a delegation order can be approved by the post holder but not by a delegat
 
   const send = async (form: string, typed: object) =>
     hr.client.post(form, {...prefilledValues((await hr.client.getJson(form)).json().form), ...typed} as never)
-  const asDelegate = {signedByName: 'นายสมชาย ใจดี', signedByPost: 'ปลัดจังหวัด'}
-  t.regex((await send(`${location}/issue`, asDelegate)).text, /ผู้รับมอบอำนาจไม่สามารถมอบอำนาจต่อได้/)
+  for (const asDelegate of [
+    {signedByName: 'นายสมชาย ใจดี', signedByPost: 'ปลัดจังหวัด'},
+    {signedByName: 'นายสมหมาย มาใหม่', signedByPost: 'ปลัดจังหวัด ปฏิบัติราชการแทนผู้ว่าราชการจังหวัด'},
+  ])
+    t.regex((await send(`${location}/issue`, asDelegate)).text, /ผู้รับมอบอำนาจไม่สามารถมอบอำนาจต่อได้/)
   t.is((await send(`${location}/issue`, {})).status, 303)
   const unlisted = {signer: 'นายสมหมาย มาใหม่', signerPost: 'ปลัดจังหวัด', reason: 'เลือกผิด'}
   const correct = (signerCapacity: string) => send(`${location}/signer/correction`, {...unlisted, signerCapacity})

@@ -226,6 +226,17 @@ test('the history of a corrected signer shows no value that stayed the same', as
   t.deepEqual((await hr.get(request)).text.match(/[^\s>]+ → [^\s<]+/g), [`${governorName} → นายวีระ`])
 })
 
+for (const signedByPost of ['ปลัดจังหวัด รักษาราชการแทนผู้ว่าราชการจังหวัดมุกดาหาร', 'ปลัดจังหวัด ทำการแทน'])
+  test(`a corrected spelling of an order’s signer keeps the typed position ${signedByPost}`, async (t) => {
+    const {hr, governor, page, send, propose} = await setUp(t)
+    const {order, record} = await propose()
+    await record(governor.accountId)
+    t.is((await send(`${order}/issue`, {signedByName: 'นายสมหมาย มาไหม่', signedByPost})).status, 303)
+    const form = (await hr.get(`${order}/signer/correction`)).location ?? ''
+    t.is((await send(form, {signer: 'นายสมหมาย มาใหม่', reason})).status, 303)
+    t.like(await page(`${order}/print`), {signer: 'นายสมหมาย มาใหม่', post: signedByPost})
+  })
+
 test('an order’s page says so if its approver is not listed', async (t) => {
   const {hr, send, propose} = await setUp(t)
   const {order, record} = await propose()
