@@ -1,5 +1,6 @@
 // Every list and record shows its content on the first screen, and a record is short until something is unfolded.
 import test from 'ava'
+import {translator} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {measurePage, officeScreen, smallPhoneScreen} from './content-first.ts'
 import {longRecordExceptions, lowContentExceptions} from './content-first-exceptions.ts'
@@ -27,6 +28,9 @@ const isLaterPage = (address: string) => /[?&](after|from|skip)=\d+(&|$)/.test(a
 
 /** Every fetched agenda item is measured, because its page depends on whether it has a proposal, a text or papers. */
 const sampleKeyOf = ({pattern, address}: CrawledPage) => (pattern === '/meetings/:id/items/:item' ? address : pattern)
+
+/** The warnings of a pending request must be read before its text, however long they are. */
+const warnsSigner = (html: string) => html.includes(translator('th')('decision.warnings.title'))
 
 const mainOf = (html: string) => html.slice(html.indexOf('<main'))
 
@@ -57,7 +61,11 @@ for (const {account} of demoPeople)
         problems.push(`${route} is ${onDesk.screens.toFixed(1)} screens long: ${address}`)
       if (!onPhone.isTextFirst) problems.push(`${route} has something between its title and its text: ${address}`)
       for (const [screen, {hasContentOnFirstScreen, contentTop}] of Object.entries({desk: onDesk, phone: onPhone}))
-        if (!hasContentOnFirstScreen && !(route in lowContentExceptions || pattern in lowContentExceptions))
+        if (
+          !hasContentOnFirstScreen &&
+          !warnsSigner(html) &&
+          !(route in lowContentExceptions || pattern in lowContentExceptions)
+        )
           problems.push(`${route} begins at ${contentTop} pixels on the ${screen}: ${address}`)
     }
     await Promise.all([desk.close(), phone.close()])
