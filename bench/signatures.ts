@@ -2,6 +2,7 @@
 // submitted, and the others are only printed.
 import {serve} from '../test/support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../test/support/example.ts'
+import {extractErrorText} from '../test/support/modules/committee/meetings.ts'
 import {signedInClient} from '../test/support/people.ts'
 import {disablePermissionReplay} from '../test/support/permissions/replay.ts'
 import {measureMedianTimes, reportBenchmark} from './ratio.ts'
@@ -16,17 +17,29 @@ async function prepareOffice(orderCount: number) {
   const deps = await createSeededTestDeps(t, exampleProvince)
   disablePermissionReplay(deps)
   const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
-  const officials = await deps.db.selectFrom('official').select('id').where('salary', '>', 0).execute()
+  const officials = await deps.db
+    .selectFrom('official')
+    .select(['id', 'salary'])
+    .where('salary', '>', 0)
+    .where('personnelType', '=', 'ข้าราชการ')
+    .where('id', 'not in', ({selectFrom}) =>
+      selectFrom('account').select('officialId').where('officialId', 'is not', null),
+    )
+    .where('status', '=', 'ปฏิบัติราชการ')
+    .execute()
+  async function submit(path: string, fields: Record<string, string>) {
+    const {location, text} = await hr.post(path, fields)
+    if (!location) throw new Error(`${path} is refused: ${extractErrorText(text)}`)
+    return location.split(/[?#]/)[0] ?? ''
+  }
   let request = ''
   for (let at = 0; at < orderCount; at++) {
     const heading = {kind: 'salary', subject: `ให้ข้าราชการได้รับเงินเดือน ${at}`, effectiveOn: '1/2/2570'}
-    const order = (await hr.post('/personnel/orders', heading)).location?.split('?')[0]
-    await hr.post(`${order}/lines`, {officialId: officials[at % officials.length]?.id ?? '', toSalary: '26000'})
+    const order = await submit('/personnel/orders', heading)
+    const {id: officialId = '', salary} = officials[at % officials.length] ?? {}
+    await submit(`${order}/lines`, {officialId, toSalary: String(Number(salary) / 100 + 100), unusualConfirmed: 'yes'})
     if (at % 2 === 0) await hr.get(`${order}/print?copy=clean`)
-    else {
-      const {location} = await hr.post(`${order}/proposal`, {route: 'governor'})
-      if (location?.startsWith('/decisions/')) request = location.split(/[?#]/)[0] ?? ''
-    }
+    else request = await submit(`${order}/proposal`, {route: 'governor'})
   }
   const signatures = await deps.db.selectFrom('signature').select('id').where('source', '=', 'paper').execute()
   const forms = await Array.fromAsync(signatures, async ({id}) => {

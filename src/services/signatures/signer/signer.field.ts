@@ -51,8 +51,7 @@ export function buildSignerWidget(signers: readonly OfferedSigner[], takesOther:
   const options = new Map<string, Option>()
   for (const {name, choice = name ?? '', lines = []} of signers) {
     const post = lines.slice(1).join(' ')
-    const texts = name && post ? ({help: post, thai: 'help'} as const) : !name && ({thai: 'label'} as const)
-    options.getOrInsert(choice, {value: choice, label: name || post || '–', ...texts})
+    options.getOrInsert(choice, {value: choice, label: name || post || '–', ...(name && post && {help: post})})
   }
   if (options.size === 0) return {}
   return {kind: 'radios', options: [...options.values()], ...(takesOther && {other: 'paperRecord.signer.other'})}
