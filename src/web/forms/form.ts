@@ -24,8 +24,7 @@ type FieldKind =
   | 'file'
 
 /** A choice, with its label in the reader's language. `fixed`: ticked, and cannot be unticked. */
-/** `thai` names the text that quotes an official document, and so is Thai on English pages too. */
-export type Option = {value: string; label: string; help?: string; thai?: 'label' | 'help'; fixed?: boolean}
+export type Option = {value: string; label: string; help?: string; fixed?: boolean}
 
 /** One field as a page declares it: `label`, `help` and `blank` are message keys. */
 export type FieldDefinition = {
@@ -130,12 +129,11 @@ function buildHelpText(field: FieldDefinition, t: Translate): string | null {
 function shownOptions(field: FieldDefinition, chosen: readonly string[], conditions: NumberedVisibilityConditions) {
   const id = fieldElementId(field.name)
   const selected = new Set(chosen)
-  return (field.options ?? []).map(({value, label, help, thai, fixed}, index) => ({
+  return (field.options ?? []).map(({value, label, help, fixed}, index) => ({
     id: `${id}-${index}`,
     value,
     label,
     help: help ?? null,
-    ...(thai && {isLabelThai: thai === 'label', isHelpThai: thai === 'help'}),
     selected: fixed === true || selected.has(value),
     fixed: fixed ?? false,
     meets: conditions.metBy(field.name, value),

@@ -15,6 +15,8 @@ test('a stored label is translated with its dates and years, while names, typed 
     'ข้อตรวจพบที่ 2 ใบสำคัญไม่ครบ (ครั้งที่ 1)': 'Finding 2 ใบสำคัญไม่ครบ (no. 1)',
     'มห 0017.1 (ศดธ.)/1 สำนักงานคลังจังหวัดมุกดาหาร': 'มห 0017.1 (ศดธ.)/1 Mukdahan Treasury Office',
     'Send by email: ร่างรายงานผลการตรวจสอบ': 'Send by email: Draft report',
+    'ปลัดจังหวัด รักษาราชการแทน ผู้ว่าราชการจังหวัดมุกดาหาร':
+      'Chief of Provincial Administration, acting for the Governor of Mukdahan',
     'หนังสือเชิญประชุม, version 1.': 'Meeting notice, version 1.',
     'หนังสือแจ้งมติ ที่ มห 0017.1/12': 'Notice of resolution มห 0017.1/12',
     'สุ่ม 30 จาก 1,420 รายการ วิธีสุ่มอย่างง่าย เลขตั้งต้น 77': '30 of 1,420 items, simple random, seed 77',
