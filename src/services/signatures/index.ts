@@ -107,7 +107,7 @@ export {
   type SigningCapacity,
 } from './signer/signing-authority.ts'
 export type {ClosingBalance, DatedSignature, PaperDocumentDetails, SignatureTable} from './tables.ts'
-export {buildSignerCheckContext, pickBlock, toSignerColumns, verifySignature} from './verification.actions.ts'
+export {buildSignerCheckContext, pickBlock, toSignerColumns} from './verification.actions.ts'
 
 export const signatures: Module = {
   name: 'signatures',
