@@ -197,6 +197,7 @@
 -- 0211-copies-for-signing
 -- 0212-record-signatures
 -- 0213-drop-record-signature-lines
+-- 0214-facts-of-pending-requests
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
