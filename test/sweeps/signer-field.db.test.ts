@@ -36,8 +36,9 @@ const letterForms: [account: string, table: keyof Database, record: string, ...f
 
 const listedPaths = letterForms.flatMap(([, , record, ...forms]) => forms.map((form) => `${record}/:id/${form}`))
 
-/** The forms of services, which every document shares, and a form without a record. */
-const otherForms = /^\/(decisions|documents|signatures)\/|^\/damrongtham\/reports\/sending$/
+/** The forms of services, which every document shares, also at a record's address, and a form without a record. */
+const otherForms =
+  /^\/(decisions|documents|signatures)\/|\/sign(er|ature)\/correction$|^\/damrongtham\/reports\/sending$/
 
 onceOf(test)('every form that issues a letter has the signer field, and preselects a signer', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)

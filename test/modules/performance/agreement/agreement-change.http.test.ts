@@ -163,6 +163,8 @@ test('an amendment of the province’s agreement takes effect once the ministry 
   t.is((await hr.client.post(links[1] ?? '', earlier)).status, 422, 'a reason is required')
   await postWithCurrentVersion(t, hr.client, links[1] ?? '', {...slip, ...earlier})
   t.regex((await hr.client.get(`${path}/print`)).text, /\(นายปลัด คนก่อน\).*2 เมษายน/)
+  await postWithCurrentVersion(t, hr.client, links[0] ?? '', {...slip, signer: 'นายปลัด คนแรก', doneOn: '1/4/2570'})
+  t.regex(JSON.stringify((await readAgreementPage(hr, path)).facts[1]), /นายปลัด คนแรก.*1 เมษายน/)
   const unsigned = await office.drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร'), fiscalYear: '2571'})
   t.is((await hr.client.post(`${unsigned}/signature/correction`, {...slip, version: '1'})).status, 409)
 })
