@@ -173,10 +173,10 @@ export async function correctPriorPaperApproval(
   const {doneOn: on} = facts
   const signer = facts.signer ?? step.signedByName ?? ''
   const former = readSignatureLines(step.signature ?? '[]')
-  const kept = step.unverified !== 0 && signer === step.signedByName ? readStatedCapacity(former) : {}
+  const formerCapacity = step.unverified !== 0 && signer === step.signedByName ? readStatedCapacity(former) : {}
   // The form still sends the former signer's capacity if a listed signer was chosen instead.
   const isListed = signer !== step.signedByName && (await findSignerByName(tx, deps, step, {doneOn: on, signer}))
-  const stated = facts.signerCapacity && !isListed ? facts : kept
+  const stated = facts.signerCapacity && !isListed ? facts : formerCapacity
   const {columns} = await buildBlock(tx, deps, step, {...stated, doneOn: on, signer})
   await updateSignature(tx.db, {id: step.signatureId ?? ''}, {...columns, signer, doneOn: on})
   await updateDecisionStep(tx.db, step.id, {sinceOn: on})

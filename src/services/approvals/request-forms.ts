@@ -117,7 +117,7 @@ async function findSigningObstacle(deps: Deps, step: DecisionStepTable, signer: 
   return allowed.length === 0 ? 'decision.problem.delegateOfDelegate' : null
 }
 
-/** Lists a request's scans. The name of a scan says so if its signature was withdrawn. */
+/** Lists a request's scans, and adds a mark to the name of each scan whose signature was withdrawn. */
 async function listRequestScans(ctx: Ctx, deps: Deps, id: string) {
   const t = translatorFor(ctx)
   const files = await listFileViewsForUser(deps, ctx.state.caller.ability, {subject: 'Decision', id}, t)

@@ -22,7 +22,7 @@ export const isCorrecting = ({signature, isStatedInRecord}: SignatureEditor): bo
 export type SignatureEditor = {
   /** The stored signature. It is missing if the form records the signature for the first time. */
   signature: SignatureTable | undefined
-  /** Set if the record states a signature although none is stored, so that the form corrects it and needs a reason. */
+  /** Set if the record's own columns name the signer. The form then asks for a reason even without a `signature` row. */
   isStatedInRecord?: boolean
   /** The signature's type, and what it belongs to. */
   target: SignatureTarget

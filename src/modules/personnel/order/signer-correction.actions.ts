@@ -67,7 +67,10 @@ export async function loadOrderSignatureEditor(deps: Deps, {ability}: Caller, id
   const approval = await findApprovingStep(db, order.decisionId ?? '')
   const capacity = readStatedCapacity(['', ...splitSignerPost(order.signedByPost ?? '')])
 
-  /** A listed signer gets their own position, and an unlisted one keeps the typed position, unless the user restates it. */
+  /**
+   * Builds the lines under the corrected signature. A listed signer's position comes from the list. If only the name of
+   * an unlisted signer changes, the order keeps its recorded position.
+   */
   async function toSignature(input: SignatureInput): Promise<SignatureBlock> {
     const isRestated = input.signerCapacity !== capacity.signerCapacity || input.signerPost !== capacity.signerPost
     const listed = signers.find(({name}) => isSameName(name, input.signer ?? ''))

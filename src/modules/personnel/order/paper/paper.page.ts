@@ -256,7 +256,10 @@ async function readPeople(db: Reader, order: OrderTable, {deps, on}: RenderOptio
   return {people, named: [...named('Official', names), ...named('Unit', units)]}
 }
 
-/** The key in a request's `names` which says that its order names the people of the order that it cancels. */
+/**
+ * The key in a request's `names` that marks a cancelling order as submitted with the people of the cancelled order.
+ * Requests of earlier releases lack the key, and their orders are printed without those people.
+ */
 export const cancelledPeopleMark = 'namesCancelled'
 
 /** Reads the people of the order that this one cancels. An open cancellation must not name those of a secret order. */
