@@ -16,7 +16,7 @@ const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
 const db = openDatabase(await createBenchDatabaseUrl(folder))
 try {
   await migrate(db)
-  const deps = {db, clock: systemClock(), keys: readKeys(join(folder, 'keys')), listeners: []}
+  const deps = {db, clock: systemClock(), keys: readKeys(join(folder, 'keys')), listeners: [], invariants: []}
   const actor = consoleActor('bench')
   const caller = {actor, ability: buildAbility([], actor, new Map()), address: null, requestId: null}
   const accountId = newId()

@@ -21,7 +21,7 @@ const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
 const db = openDatabase(await createBenchDatabaseUrl(folder))
 try {
   await migrate(db)
-  const deps = {db, keys: readKeys(join(folder, 'keys')), clock: systemClock(), listeners: []}
+  const deps = {db, keys: readKeys(join(folder, 'keys')), clock: systemClock(), listeners: [], invariants: []}
   const actor = consoleActor('bench')
   const caller = {actor, ability: buildAbility([], actor, new Map()), address: '192.0.2.1', requestId: newId()}
   const change = {

@@ -198,6 +198,7 @@
 -- 0212-record-signatures
 -- 0213-drop-record-signature-lines
 -- 0214-facts-of-pending-requests
+-- 0215-invariants-and-proposed-texts
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -5991,3 +5992,22 @@ CREATE INDEX decision_step_by_signature on decision_step (signed_by, signature_i
 CREATE INDEX document_draft_by_copy on document_draft (copy_printed_on);
 
 CREATE INDEX issued_paper_by_day on issued_paper (issued_on);
+
+CREATE TABLE IF NOT EXISTS invariant_violation (
+  id text not null primary key check (length(id) = 26),
+  invariant text not null check (length(invariant) <= 255 and substr(invariant, -1) <> ' '),
+  record_id text not null check (length(record_id) <= 255 and substr(record_id, -1) <> ' ')
+) strict;
+
+CREATE TABLE IF NOT EXISTS text_basis (
+  id text not null primary key check (length(id) = 26),
+  texts text not null check (length(texts) <= 255 and substr(texts, -1) <> ' '),
+  record_id text not null check (length(record_id) <= 255 and substr(record_id, -1) <> ' '),
+  part text not null check (length(part) <= 255 and substr(part, -1) <> ' '),
+  line_hashes text not null check (substr(line_hashes, -1) <> ' '),
+  noted_hashes text check (substr(noted_hashes, -1) <> ' '),
+  is_outdated integer not null check (is_outdated in (0, 1)),
+  constraint text_basis_part unique (record_id, texts, part)
+) strict;
+
+CREATE INDEX text_basis_outdated on text_basis (is_outdated);

@@ -21,6 +21,7 @@ export function createDeps(
     log: own.log ?? createLog(config.logLevel),
     render: createRenderer(),
     listeners: [],
+    invariants: modules.flatMap(({invariants = []}) => invariants),
     officeLaw: {changes: [], today: clock.today()},
     abilityOf: createEnabledModuleAbilities(base),
   }

@@ -27,11 +27,13 @@ import {health} from '#services/health'
 import {help} from '#services/help'
 import {history} from '#services/history'
 import {imports} from '#services/imports'
+import {invariants} from '#services/invariants'
 import {jobs} from '#services/jobs'
 import {lateEntries} from '#services/late-entries'
 import {mail} from '#services/mail'
 import {mandates} from '#services/mandates'
 import {notifications} from '#services/notifications'
+import {proposedTexts} from '#services/proposed-texts'
 import {registers} from '#services/registers'
 import {seals} from '#services/seals'
 import {search} from '#services/search'
@@ -64,6 +66,8 @@ export const modules: Module[] = [
   files,
   alerts,
   lateEntries,
+  invariants,
+  proposedTexts,
   signatures,
   exports,
   imports,

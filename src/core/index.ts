@@ -93,6 +93,8 @@ export {translateCitation} from './i18n/citations.ts'
 export {nameImportColumn} from './i18n/import-names.ts'
 export {translateGlossaryTermsToEnglish} from './i18n/terms.ts'
 export {langs, readMessageAreas, type Translate, translator} from './i18n/translator.ts'
+export {findAllViolations, findViolations, storeViolations} from './invariants/invariant.store.ts'
+export {type AnyInvariant, defineInvariant, type TouchedRecords, type Violation} from './invariants/invariant.ts'
 export {
   type ActorAccessListLoader,
   type Deps,
@@ -157,7 +159,14 @@ export {
 export {awaitPendingAccessLogWrites, awaitWriteOrContinueInBackground, recordReadAccess} from './record-access.ts'
 export type {RecordKind} from './record-kind.ts'
 export {formatTrailActor} from './trail/actor-name.ts'
-export {type Alert, type AlertValue, isReadAccessEvent, type NewEvent} from './trail/event.ts'
+export {
+  type Alert,
+  type AlertValue,
+  type EventFilter,
+  isReadAccessEvent,
+  type NewEvent,
+  type RecordedEvent,
+} from './trail/event.ts'
 export {eventMac, serialiseEvent} from './trail/event-mac.ts'
 export {buildRestoreEventRows, findLastRestoreId, type RestoreRecord} from './trail/restore-event.ts'
 export type {EventTable} from './trail/tables.ts'
@@ -172,10 +181,8 @@ export {
 } from './trail/trail.store.ts'
 export {
   type Caller,
-  type EventFilter,
   filterListenerEvents,
   type Listener,
-  type RecordedEvent,
   runAndRollBack,
   type Tx,
   transact,

@@ -6,6 +6,7 @@ import {createObjectCache} from '#lib'
 import type {Day} from '#thai'
 import type {Config} from './config/config.ts'
 import type {Reader} from './db/database.ts'
+import type {AnyInvariant} from './invariants/invariant.ts'
 import type {Ability, ActorLinks, DefineAbilities} from './permissions/ability.ts'
 import type {Actor, Grant} from './permissions/actor.ts'
 import type {RecordKind} from './record-kind.ts'
@@ -63,6 +64,8 @@ export interface Module {
   /** The module's record types, keyed by permission subject. */
   records?: Record<string, RecordKind>
   documents?: DocumentDeclarations
+  /** What must always hold for the module's records. Every transaction checks those that it has touched. */
+  invariants?: readonly AnyInvariant[]
   /** The module's event listeners. Use the function form if they need `Deps` as well as their transaction. */
   listeners?: Listener[] | ((deps: Deps) => Listener[])
   /** Called before the program begins to serve, with the database ready. */

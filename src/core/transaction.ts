@@ -17,10 +17,17 @@ import type {Database, Reader, Writer} from './db/database.ts'
 import {isDuplicateKeyError, isLockConflictError} from './db/dialect.ts'
 import {transactWithCommitCheck} from './db/mysql/cluster.ts'
 import {retryOnLockConflict} from './db/try-again.ts'
+import type {AnyInvariant} from './invariants/invariant.ts'
+import {createInvariantGuard, type EarlierFindings, RunAgain} from './invariants/invariant-guard.ts'
 import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
 import {type Actor, formatActorNameForAuditTrail} from './permissions/actor.ts'
-import {type Alert, isEventAllowedWithSuspectClock, isReadAccessEvent, type NewEvent} from './trail/event.ts'
-import type {EventTable} from './trail/tables.ts'
+import {
+  type EventFilter,
+  isEventAllowedWithSuspectClock,
+  isReadAccessEvent,
+  type NewEvent,
+  type RecordedEvent,
+} from './trail/event.ts'
 import {appendEvents} from './trail/trail.store.ts'
 
 /** Who makes a request, and from where. */
@@ -59,6 +66,17 @@ export type Tx = {
    * can find out. It is missing where nobody can be asked, as for a job.
    */
   ask?: ((question: Message) => void) | undefined
+  /**
+   * Says that the transaction records a paper that is already signed. A violation of an invariant that no field of the
+   * form can remove is then stored and becomes a task, instead of being refused.
+   */
+  recordsSignedPaper(): void
+  /**
+   * Applies the effect of a signed paper or a job, unless that would violate an invariant. The rest of the transaction
+   * commits in both cases. The transaction may run again for this, and must then reach its effects in the same order.
+   * @returns why the effect was held, or an empty list if it was applied
+   */
+  applyOrHold(effect: () => Promise<unknown>): Promise<Message[]>
 }
 
 /**
@@ -70,30 +88,18 @@ export type Listener = EventFilter & {
   redactReason?(db: Reader, subjectId: string, reason: string): Promise<string>
 }
 
-/**
- * Limits an event listener to changes of the record types named in `hears`. Without `hears`, the listener receives
- * every event.
- */
-export type EventFilter = {hears?: readonly string[]}
-
 export const filterListenerEvents = (
   {hears}: EventFilter,
   events: readonly RecordedEvent[],
 ): readonly RecordedEvent[] =>
   hears ? events.filter(({subject, type}) => hears.includes(subject) && !isReadAccessEvent(type)) : events
 
-/** The part of an event that says which record it is about. */
-export type RecordedEvent = Pick<EventTable, 'type' | 'subject' | 'subjectId'> & {
-  alert?: Alert & {unitId: string | null}
-  /** The names of the changed fields, if the event records their old and new values. */
-  changedFields?: string[]
-}
-
 export type TxDeps = {
   db: Kysely<Database>
   clock: Clock
   keys: Keys
   listeners: Listener[]
+  invariants: readonly AnyInvariant[]
   /**
    * Set only while demo data is generated. Given the real time `at` of an audit event, returns the fictional time that
    * the demo displays for it (`Payload.storyAt`).
@@ -101,17 +107,39 @@ export type TxDeps = {
   storyInstantOf?(clock: Clock, at: string): string | undefined
 }
 
+type TransactOptions = {
+  /** The names of the submitted form's fields, at which violations of invariants are reported. */
+  formFields?: ReadonlySet<string>
+  /**
+   * Runs last before the commit, with the questions that the invariants raise.
+   * @throws to roll the transaction back
+   */
+  beforeCommit?(questions: readonly Message[]): void
+}
+
 /**
- * Runs `act` in a transaction and commits it with its audit events. The whole transaction is retried after a deadlock,
- * a busy database or a failed cluster node.
- * @throws Refusal as thrown by `act`, or busy after some seconds; Error if rows were written without an event
+ * Runs `act` in a transaction, checks the invariants, and commits it with its audit events. The whole transaction is
+ * retried after a deadlock, a busy database or a failed cluster node, and when it finds a violation of an invariant.
+ * @throws Refusal as thrown by `act`, for a violation, or busy after some seconds; Error if rows were written without
+ * an event
  */
-export const transact = <T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> =>
-  retryOnLockConflict(() =>
-    transactWithCommitCheck(deps, deps.db.transaction(), (db) => runAttempt(deps, caller, db, act)),
-  ).catch((error) => {
-    throw isLockConflictError(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
-  })
+export async function transact<T>(
+  deps: TxDeps,
+  caller: Caller,
+  act: (tx: Tx) => Promise<T>,
+  options: TransactOptions = {},
+): Promise<T> {
+  const run = {...options, earlier: {afterEffect: new Map()}}
+  for (;;)
+    try {
+      return await retryOnLockConflict(() =>
+        transactWithCommitCheck(deps, deps.db.transaction(), (db) => runAttempt(deps, caller, db, act, run)),
+      )
+    } catch (error) {
+      if (error instanceof RunAgain) continue
+      throw isLockConflictError(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
+    }
+}
 
 /**
  * Runs `act` in a transaction and rolls it back, to find out what it would do. `act` must have no effects outside the
@@ -121,16 +149,25 @@ export const transact = <T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promi
 export async function runAndRollBack<T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> {
   const rollBack = new Error('only a trial')
   let result!: T
-  await transact(deps, {...caller, submission: null}, async (tx) => {
-    result = await act(tx)
+  const beforeCommit = () => {
     throw rollBack
-  }).catch((error) => {
+  }
+  const keepResult = async (tx: Tx) => {
+    result = await act(tx)
+  }
+  await transact(deps, {...caller, submission: null}, keepResult, {beforeCommit}).catch((error) => {
     if (error !== rollBack) throw error
   })
   return result
 }
 
-async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: Tx) => Promise<T>): Promise<T> {
+async function runAttempt<T>(
+  deps: TxDeps,
+  caller: Caller,
+  raw: Writer,
+  act: (tx: Tx) => Promise<T>,
+  {earlier, formFields, beforeCommit}: TransactOptions & {earlier: EarlierFindings},
+): Promise<T> {
   let pending: NewEvent[] = []
   const events: RecordedEvent[] = []
   const written = new Set<string>()
@@ -149,13 +186,24 @@ async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx
     address: caller.address,
     requestId: caller.requestId,
   }
+  const today = deps.clock.today()
+  const guard = createInvariantGuard({
+    db,
+    today,
+    invariants: deps.invariants,
+    earlier,
+    formFields,
+    flush: () => tx.flush(),
+  })
   const tx: Tx = {
     db,
     caller,
     actor,
     ability,
     now,
-    today: deps.clock.today(),
+    today,
+    recordsSignedPaper: guard.recordsSignedPaper,
+    applyOrHold: guard.applyOrHold,
     require(action, subject, row, field) {
       if (can(ability, action, subject, row, field)) return
       throw forbidden()
@@ -173,22 +221,28 @@ async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx
       for (const event of some) if (event.reason) await redactEventReason(deps.listeners, db, event)
       await appendEvents(db, deps.keys, origin, some)
       // Keep only what listeners need, to save memory when many thousands of records change.
-      for (const {type, subject, subjectId, unitId = null, alert, before, after} of some)
-        events.push({
+      for (const {type, subject, subjectId, unitId = null, alert, before, after} of some) {
+        const event = {
           type,
           subject,
           subjectId,
           ...(alert && {alert: {...alert, unitId}}),
           ...(before && after && {changedFields: Object.keys(after)}),
-        })
+        }
+        events.push(event)
+        guard.hear(event)
+      }
     },
   }
   if (caller.submission) await claimSubmission(db, tx, caller.submission)
+  await guard.checkBefore()
   const result = await act(tx)
   if (written.size > 0 && pending.length + events.length === 0)
     throw new Error(`written without a trail record: ${[...written].join(', ')}`)
   await tx.flush()
   await notifyListeners(deps.listeners, tx, events)
+  const questions = await guard.checkAfter()
+  beforeCommit?.(questions)
   if (caller.submission && typeof result === 'string')
     await db.updateTable('submission').set({location: result}).where('id', '=', caller.submission).execute()
   return result
@@ -277,6 +331,10 @@ export const housekeepingTables = new Set([
   'check_cursor',
   'check_pending',
   'check_state',
+  // The records that violate an invariant, derived from the records.
+  'invariant_violation',
+  // Hashes of the proposals from which texts were written. The trail records the texts themselves.
+  'text_basis',
   // The search index, derived from the records.
   'search_entry',
   'search_trigram',

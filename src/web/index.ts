@@ -33,7 +33,13 @@ export {
   toFiscalYearOptions,
   toUntranslatedOptions,
 } from './forms/form.ts'
-export type {FormDeclaration, FormPart, FormSubmissionContext, FormViewContext} from './forms/form-declaration.ts'
+export type {
+  FormDeclaration,
+  FormPart,
+  FormProposals,
+  FormSubmissionContext,
+  FormViewContext,
+} from './forms/form-declaration.ts'
 export {createRecordByIdLoader, formGroup} from './forms/form-group.ts'
 export {confirmButton, type FormPageOptions} from './forms/form-page.ts'
 export {

@@ -41,6 +41,19 @@ export type Event = {
   unitId: string | null
 }
 
+/** The part of an event that says which record it is about. */
+export type RecordedEvent = Pick<Event, 'type' | 'subject' | 'subjectId'> & {
+  alert?: Alert & {unitId: string | null}
+  /** The names of the changed fields, if the event records their old and new values. */
+  changedFields?: string[]
+}
+
+/**
+ * Limits an event listener to changes of the record types named in `hears`. Without `hears`, the listener receives
+ * every event.
+ */
+export type EventFilter = {hears?: readonly string[]}
+
 /** Whether an event type records only read access, such as viewing, exporting or printing. */
 export const isReadAccessEvent = (type: string): boolean =>
   /\.(viewed|revealed|(\w+-)?exported|printed|downloaded)$/.test(type)

@@ -157,6 +157,7 @@ export const compliance: Module = {
       template: async () => (await import('./statement/statement.paper.ts')).statementDocument,
     },
   },
+  proposedTexts: {read: async () => [(await import('./statement/edition.texts.ts')).statementTexts]},
   listeners: (deps) => [
     createComplianceRecheckListener(deps.modules),
     createRuleCacheInvalidator(deps),

@@ -11,6 +11,7 @@ import {documents} from './documents.ts'
 import {controlDisclosurePages} from './live.ts'
 import {riskPlanBriefing} from './plan/briefing.ts'
 import {riskPlans} from './plan/plan.store.ts'
+import {reportDateOrder} from './report/report.invariants.ts'
 import {controlReports, controlReviews} from './report/report.store.ts'
 import {loadControlPanelsForDutyYear} from './routes.ts'
 import {reportRuleSubject, yearlyControlReportDuty, yearlyRiskPlanDuty} from './rule-subject.ts'
@@ -30,6 +31,7 @@ export const control: Module = {
     },
   ],
   records: {...controlReports.record, ...controlReviews.record, ...assessments.record, ...riskPlans.record},
+  invariants: [reportDateOrder],
   ruleSubjects: [reportRuleSubject, yearlyControlReportDuty, yearlyRiskPlanDuty],
   calendar: {deadline: defaultDeadlineLabel},
   tasks: [

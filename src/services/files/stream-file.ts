@@ -17,7 +17,7 @@ const unfinishedMs = 86_400_000
  * cannot be read until `completeStreamedFile` is called.
  */
 export async function storeFileStream(
-  deps: Pick<Deps, 'db' | 'clock' | 'listeners' | 'keys'>,
+  deps: Pick<Deps, 'db' | 'clock' | 'listeners' | 'invariants' | 'keys'>,
   caller: Caller,
   {name, mediaType, subject, subjectId}: StreamedFile,
   pieces: AsyncIterable<Uint8Array>,

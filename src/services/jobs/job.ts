@@ -80,6 +80,7 @@ export const nightlyJobKinds = [
   'integrity.follow-members',
   'damrongtham.remind',
   'dispatch.follow',
+  'invariants.check-all',
   'monday.mail',
   'compliance.check-all',
   'compliance.forecast',

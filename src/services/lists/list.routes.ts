@@ -78,7 +78,7 @@ export function listRoutes(
  * than `most` rows.
  */
 export async function exportSheetFile(
-  deps: Pick<Deps, 'db' | 'clock' | 'keys' | 'listeners'>,
+  deps: Pick<Deps, 'db' | 'clock' | 'keys' | 'listeners' | 'invariants'>,
   caller: Caller,
   sheet: SpreadsheetExport,
   {form, most = Number.POSITIVE_INFINITY}: {form: ExportFileFormat; most?: number},

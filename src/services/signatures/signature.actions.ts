@@ -67,6 +67,7 @@ export async function recordSignature<Paper extends StatedPaper>(
   options?: SignerOptions,
 ): Promise<Paper & {signatureId: string}> {
   const {doneOn, paperNumber, signer} = paper
+  tx.recordsSignedPaper()
   const source = paper.scans ? 'entry' : 'paper'
   if (paper.scans) assertActionDateNotInFuture(tx, doneOn)
   const {subject} = await loadSignatureHandler(deps.modules, act)

@@ -17,13 +17,7 @@ export type LabelledDerivedValue = {label: string; value: string | null}
  */
 const confirmedField = 'confirmed'
 
-/** Any date can raise a question: a distant date does, and so may the action that receives it (`Tx.ask`). */
-export const hasDateField = (fields: ResolvedFields): boolean =>
-  flattenFormFields(fields).some(([, {widget}]) => widget?.kind === 'date' || widget?.usualWithin !== undefined)
-
 const proseFields = (fields: ResolvedFields) => flattenFormFields(fields).filter(([, {widget}]) => widget?.keepsTables)
-
-export const hasTablePreservingTextarea = (fields: ResolvedFields): boolean => proseFields(fields).length > 0
 
 export const acceptsConfirmationQuestions = ({state}: Ctx): boolean => state.body[confirmedField] !== undefined
 

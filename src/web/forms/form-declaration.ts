@@ -22,6 +22,13 @@ export type FormPart<R> = {
   questions(record: R, input: AnyInput): Promise<readonly Message[]>
 }
 
+/** The hooks that show proposed texts in their fields. They run in addition to the form's own hooks of the same names. */
+export type FormProposals<R> = {
+  values(record: R, ctx: Ctx): Promise<object>
+  widgets(record: R, t: Translate, ctx: Ctx): Promise<WidgetOverrides<Fields>>
+  check(input: AnyInput, record: R, ctx: Ctx): Promise<readonly Problem[]>
+}
+
 /** The options shared by all forms of one record type. */
 export type FormGroupOptions<Base> = {
   /** The prefix of the group's message keys. */
@@ -95,6 +102,8 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   fields?: F
   /** A shared part, whose hooks run in addition to the form's own. */
   part?: FormPart<R>
+  /** The fields that Mukda fills in from other records, as built by `createFormProposals`. */
+  proposes?: FormProposals<R>
   /** The prefix of the fields' labels, if it is not the group's `messages`. */
   messages?: string
   /** Replaces the fields whose validation or presence depends on the record. */

@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import {type Ability, type Deps, type Reader, type Translate, type Tx, transact} from '#core'
-import {invalid, newId, type Problem, Refusal} from '#lib'
+import {invalid, type Message, newId, type Problem, Refusal} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {type Page, redirectAfterChange, show, translatorFor, wantsJson} from '../rendering/page.ts'
@@ -13,8 +13,6 @@ import {
   buildConfirmationHashField,
   buildConfirmationQuestionsNotice,
   describeConsequenceChanges,
-  hasDateField,
-  hasTablePreservingTextarea,
   listDistantDateQuestions,
   listTableRowQuestions,
   requireConfirmed,
@@ -23,6 +21,7 @@ import {
   buildFormWidgets,
   type Fields,
   findRaisedLengthLimits,
+  flattenFormFields,
   formatFormValues,
   type Input,
   listEnteredTexts,
@@ -33,7 +32,7 @@ import {
 import {type FormValues, formModel} from './form.ts'
 import type {FormDeclaration, FormGroupOptions} from './form-declaration.ts'
 import {type FormPageOptions, formPage} from './form-page.ts'
-import {includeFormPart} from './form-part.ts'
+import {includeFormPart, includeFormProposals} from './form-part.ts'
 import {
   type FormResult,
   type FormSender,
@@ -90,7 +89,7 @@ export const formGroup =
     name: string,
     declared: FormDeclaration<R, F, Result>,
   ): void => {
-    const form = includeFormPart(declared)
+    const form = includeFormProposals(includeFormPart(declared))
     const key = form.wording ?? group.keyOf?.(name) ?? `${group.messages}.form.${name}`
     const messages = form.messages ?? group.messages
     const postTo = form.postTo ?? String(form.path)
@@ -223,8 +222,7 @@ export const formGroup =
       const limits = await loadRaisedLimits(record, ctx, fields, shownValues)
       for (const each of visible) if (limits.has(each.name)) each.max = Number(limits.get(each.name))
       const versioned = version === undefined ? {} : {version}
-      const mayAsk = form.follows || form.questions || hasDateField(fields) || hasTablePreservingTextarea(fields)
-      const askBack = mayAsk ? buildConfirmationHashField(state) : {}
+      const askBack = buildConfirmationHashField(state)
       const page = async () => {
         const carried = hidden.flatMap(({name}) => [shownValues[name] ?? []].flat().map((value) => ({name, value})))
         const place = {hidden: carried.filter(({value}) => value), ...versioned, ...(await placeOf(record, ctx, t))}
@@ -307,24 +305,28 @@ export const formGroup =
         confirm(questions)
         result = await form.handle(record, valid, submission)
       }
+      let asked: string[] = []
       // Validation errors are thrown by `input()` inside the transaction, after the check for duplicate submissions. A
       // form submitted twice therefore redirects to its first result, even if the input is no longer valid.
+      const save = async (tx: Tx) => {
+        if ('handle' in form) return locate()
+        const before = await follows(tx.db)
+        const raised = new Set<string>()
+        const asking: Tx = isAsked ? {...tx, ask: ({key, values}) => raised.add(t(key, values))} : tx
+        result = await withPastDateHooks(asking, deps, newlyPast, (tx) => form.run(tx, record, input(), submission))
+        // The change has been applied but not committed, so derived values such as deadlines can be compared before and
+        // after.
+        asked = [...questions, ...raised, ...describeConsequenceChanges(before, await follows(tx.db), t)]
+        return locate()
+      }
+      const formFields = new Set(flattenFormFields(fields).map(([name]) => name))
+      // If the user has not yet confirmed the questions, this call throws and the transaction is rolled back.
+      const beforeCommit = (ofInvariants: readonly Message[]) =>
+        confirm([...asked, ...(isAsked ? ofInvariants.map(({key, values}) => t(key, values)) : [])])
       const location =
         'handle' in form
           ? locate()
-          : await transact(deps, getCallerWithSubmissionId(ctx), async (tx) => {
-              const before = await follows(tx.db)
-              const raised = new Set<string>()
-              const asking: Tx = isAsked ? {...tx, ask: ({key, values}) => raised.add(t(key, values))} : tx
-              result = await withPastDateHooks(asking, deps, newlyPast, (tx) =>
-                form.run(tx, record, input(), submission),
-              )
-              // The change has been applied but not committed, so derived values such as deadlines can be compared
-              // before and after. If the user has not yet confirmed the differences, this call throws and the
-              // transaction is rolled back.
-              confirm([...questions, ...raised, ...describeConsequenceChanges(before, await follows(tx.db), t)])
-              return locate()
-            })
+          : await transact(deps, getCallerWithSubmissionId(ctx), save, {formFields, beforeCommit})
       if (form.respond && !sender) {
         await form.respond(result, record, ctx)
         return null

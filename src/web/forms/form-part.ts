@@ -20,3 +20,22 @@ export function includeFormPart<R, F extends Fields, Result>(form: FormDeclarati
     ],
   }
 }
+
+export function includeFormProposals<R, F extends Fields, Result>(form: FormDeclaration<R, F, Result>): typeof form {
+  const {proposes} = form
+  if (!proposes) return form
+  return {
+    ...form,
+    values: async (record, ctx) => ({...(await form.values?.(record, ctx)), ...(await proposes.values(record, ctx))}),
+    async widgets(record, t, ctx, state) {
+      const widgets: WidgetOverrides<Fields> = {...(await form.widgets?.(record, t, ctx, state))}
+      for (const [name, proposal] of Object.entries(await proposes.widgets(record, t, ctx)))
+        if (widgets[name] !== null) widgets[name] = {...widgets[name], ...proposal}
+      return widgets as WidgetOverrides<F>
+    },
+    check: async (input, record, ctx) => [
+      ...((await form.check?.(input, record, ctx)) ?? []),
+      ...(await proposes.check(input, record, ctx)),
+    ],
+  }
+}

@@ -76,6 +76,8 @@ export type FieldDefinition = {
   mergeGroup?: string
   /** The key of the repeated row to which the field belongs. */
   rowKey?: string
+  /** For a field that Mukda fills in: the hashes of the proposal, and how it has changed since the field was edited. */
+  proposal?: {basis: string; difference: {notes: string[]; choices: (Option & {selected: boolean})[]} | null}
 }
 
 /** Builds options whose labels are the messages `<keyPrefix>.<value>`. */
@@ -218,6 +220,7 @@ function fieldModel(
     multiple: field.multiple ?? false,
     suggestions: field.suggestions ?? [],
     fills: field.fills ? JSON.stringify(field.fills) : null,
+    ...(field.proposal && {proposal: field.proposal}),
   }
 }
 

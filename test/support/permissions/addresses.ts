@@ -926,6 +926,8 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /signatures/:id/withdrawal': 'everybody',
   'POST /signatures/:id/withdrawal': 'everybody',
   'GET /trail': 'everybody',
+  'GET /changed-sources/:texts/:id': 'everybody',
+  'POST /changed-sources/:texts/:id': 'everybody',
   'GET /trail/:id': 'everybody',
   'GET /trail/filters': 'everybody',
   // Keep the download before the `/seals` page. The download creates the audit trail's first seal, which would

@@ -7,10 +7,12 @@ import {
   supersedeEarlierRequests,
   withdrawReturnedRequest,
 } from '#services/approvals'
+import type {ProposalAnswers} from '#services/proposed-texts'
 import {loadOfficeNames} from '#services/signatures'
 import {acquireCheckLock} from '../check.store.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {deleteSecretResults, listStatementEditions, statementEditions} from './edition.store.ts'
+import {remedyPrefix, statementTexts} from './edition.texts.ts'
 import {
   assertStatementDraft,
   emptyStatementCommentary,
@@ -37,7 +39,9 @@ export async function beginStatementEdition(tx: Tx, fiscalYear: number, reason: 
   const {conclusion, remarks, remedies} = previous ?? emptyStatementCommentary
   const row = {unitId, fiscalYear, edition: (previous?.edition ?? 0) + 1, reason, conclusion, remarks, remedies}
   const execute = () => statementEditions.add(tx, null, {...row, state: 'draft'}, 'drafted')
-  return insertOrRejectDuplicate({execute}, () => conflict('statement.problem.underWay'))
+  const id = await insertOrRejectDuplicate({execute}, () => conflict('statement.problem.underWay'))
+  if (previous) await statementTexts.copyBases(tx, previous.id, id)
+  return id
 }
 
 async function lockDraft(tx: Tx, id: string, version: number | null): Promise<StatementEdition> {
@@ -48,21 +52,35 @@ async function lockDraft(tx: Tx, id: string, version: number | null): Promise<St
 
 export async function editStatementTexts(
   tx: Tx,
+  deps: Deps,
   id: string,
   version: number,
   texts: Pick<StatementEdition, 'conclusion' | 'remarks' | 'reason'>,
+  answers?: ProposalAnswers,
 ) {
-  await statementEditions.change(tx, await lockDraft(tx, id, version), texts, 'edited')
+  const row = await lockDraft(tx, id, version)
+  await statementEditions.change(tx, row, await statementTexts.save(tx, deps, row, texts, answers), 'edited')
 }
 
 export async function editStatementRemedy(
   tx: Tx,
+  deps: Deps,
   id: string,
   version: number,
   rule: StatementRule,
-  input: StatementRemedies[string],
+  {owner, remedy}: StatementRemedies[string],
+  answers?: ProposalAnswers,
 ) {
   const row = await lockDraft(tx, id, version)
+  const prefix = remedyPrefix(rule.id)
+  const saved = await statementTexts.save(
+    tx,
+    deps,
+    row,
+    {[`${prefix}owner`]: owner, [`${prefix}remedy`]: remedy},
+    answers,
+  )
+  const input = {owner: saved[`${prefix}owner`] ?? null, remedy: saved[`${prefix}remedy`] ?? null}
   const before = parseStatementRemedies(row)
   await statementEditions.change(tx, row, {remedies: JSON.stringify({...before, [rule.id]: input})}, 'edited', {
     before: {...before[rule.id]},
@@ -82,6 +100,7 @@ export async function proposeStatementEdition(
   // Blocks compliance checks while the figures are read, so that no result changes between one counting query and the
   // next.
   await acquireCheckLock(db)
+  await statementTexts.requireReviewed(tx, deps, row)
   const figures = await loadOfficeWideStatementFigures(deps, db, row.fiscalYear)
   const secret = await countSecretResultsByRecord(deps, db, await requireComplianceYear(deps, db, row.fiscalYear))
   await insertMany(

@@ -2,6 +2,7 @@
 import {can} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {buildSubmitForApprovalForm} from '#services/approvals'
+import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
 import {type Ctx, createRecordByIdLoader, field, formGroup, type PageRouteRegistrar, withdrawalForm} from '#web'
 import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
@@ -13,26 +14,19 @@ import {
   statementDraftWithdrawal,
 } from './edition.actions.ts'
 import {listStatementEditions, statementEditions} from './edition.store.ts'
+import {remedyPrefix, statementTexts} from './edition.texts.ts'
 import {
   assertStatementDraft,
   buildComplianceYearCrumbs,
   editionPath,
-  parseStatementRemedies,
   type StatementEdition,
   statementSubject,
 } from './edition.ts'
 import {requireComplianceYear} from './figures.ts'
-import {proposeConclusion, suggestCorrectiveAction, suggestCorrectiveActionOwner} from './rule-report.ts'
 import {loadStatementEditionFigures, statementApproval} from './statement.paper.ts'
 
 const editionRoute = editionPath(':id')
 const reason = field.asRemovableField(field.textarea(500, {help: true}))
-
-/**
- * Returns null if the user left Mukda's suggested text unchanged. The text is then not stored, so it is generated
- * afresh and stays up to date when the records change.
- */
-const nullIfSuggested = (typed: string | null, proposed: string) => (typed === proposed ? null : typed)
 
 export const editionRoutes: PageRouteRegistrar = (router, deps) => {
   const {db} = deps
@@ -58,21 +52,11 @@ export const editionRoutes: PageRouteRegistrar = (router, deps) => {
   })
 
   const load = createRecordByIdLoader(deps, statementEditions, 'propose')
-  async function loadWithConclusion(ctx: Ctx) {
-    const row = await load(ctx)
-    return {...row, proposed: proposeConclusion(await loadStatementEditionFigures(deps, db, row))}
-  }
   async function loadWithRule(ctx: Ctx) {
     const row = await load(ctx)
     const figures = await loadStatementEditionFigures(deps, db, row)
     const rule = orNotFound(figures.rules.find(({id}) => id === `${ctx.params.authority}/${ctx.params.rule}`))
-    return {
-      ...row,
-      rule,
-      proposedOwner: suggestCorrectiveActionOwner(figures.tallies, rule, 'th'),
-      proposedRemedy: suggestCorrectiveAction(figures.tallies, rule, 'th'),
-      typed: parseStatementRemedies(row)[rule.id],
-    }
+    return {...row, rule}
   }
   const form = formGroup<StatementEdition>(router, deps, {
     messages: 'statement',
@@ -83,7 +67,8 @@ export const editionRoutes: PageRouteRegistrar = (router, deps) => {
   })
   form('edit', {
     path: `${editionRoute}/edit`,
-    load: loadWithConclusion,
+    load,
+    proposes: createFormProposals<StatementEdition>(deps, statementTexts),
     requireOpen: assertStatementDraft,
     fields: {
       // A conclusion of this length still fits on the statement's first page.
@@ -92,33 +77,30 @@ export const editionRoutes: PageRouteRegistrar = (router, deps) => {
       reason,
     },
     adapt: ({edition}) => ({reason: edition > 1 ? reason : null}),
-    values: (row) => ({...row, conclusion: row.conclusion ?? row.proposed}),
+    values: (row) => row,
     version: ({version}) => version,
-    run: (tx, {id, proposed}, input, {version}) =>
-      editStatementTexts(tx, id, version, {...input, conclusion: nullIfSuggested(input.conclusion, proposed)}),
+    run: (tx, {id}, input, {version, ctx}) =>
+      editStatementTexts(tx, deps, id, version, input, readProposalAnswers(ctx)),
   })
   form('remedy', {
     path: `${editionRoute}/remedies/:authority/:rule`,
     load: loadWithRule,
     requireOpen: assertStatementDraft,
     fields: {owner: field.text(1000, {optional: true, help: true}), remedy: field.textarea(2000, {optional: true})},
-    values: ({typed, proposedOwner, proposedRemedy}) => ({
-      owner: typed?.owner ?? proposedOwner,
-      remedy: typed?.remedy ?? proposedRemedy,
+    proposes: createFormProposals<StatementEdition, Awaited<ReturnType<typeof loadWithRule>>>(deps, statementTexts, {
+      prefix: ({rule}) => remedyPrefix(rule.id),
     }),
     version: ({version}) => version,
     lead: ({rule}, _t, ctx) => ({rule: rule.breachTitle[ctx.state.lang]}),
-    run: (tx, {id, rule, proposedOwner, proposedRemedy}, {owner, remedy}, {version}) =>
-      editStatementRemedy(tx, id, version, rule, {
-        owner: nullIfSuggested(owner, proposedOwner),
-        remedy: nullIfSuggested(remedy, proposedRemedy),
-      }),
+    run: (tx, {id, rule}, input, {version, ctx}) =>
+      editStatementRemedy(tx, deps, id, version, rule, input, readProposalAnswers(ctx, remedyPrefix(rule.id))),
   })
   form('proposal', {
     path: `${editionRoute}/proposal`,
     load,
     requireOpen: assertStatementDraft,
     ...buildSubmitForApprovalForm(statementApproval.routes, 'statement.field'),
+    elsewhere: (row) => statementTexts.findFormToReview(deps, row),
     // The submission date cannot be backdated, because the figures are calculated now.
     widgets: () => ({proposedOn: null}),
     run: (tx, {id}, input) => proposeStatementEdition(tx, deps, id, input),

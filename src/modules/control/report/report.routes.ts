@@ -16,7 +16,7 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {buildFieldError, requiredCheckboxIdsSchema} from '#web/fields'
+import {requiredCheckboxIdsSchema} from '#web/fields'
 import {listReportAssessments} from '../assessment/assessment.store.ts'
 import {
   assessmentPath,
@@ -34,6 +34,7 @@ import type {ReportTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
 import {updateQuotations} from './quoted-texts.ts'
 import * as act from './report.actions.ts'
+import {reportDateOrder} from './report.invariants.ts'
 import {reportPage} from './report.page.ts'
 import {controlReportPrintTemplates} from './report.paper.ts'
 import {controlReports, findControlReview} from './report.store.ts'
@@ -263,10 +264,7 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
       formsSent: listSentFormNumbers(report) ?? [],
     }),
     version: ({version}) => version,
-    check: ({sentOn}, {signedOn}) =>
-      sentOn && signedOn && (sentOn < signedOn || sentOn > clock.today())
-        ? [buildFieldError('sentOn', 'control.problem.sentOn', {day: signedOn})]
-        : [],
+    check: (input, report) => reportDateOrder.listProblems(clock.today(), {...report, ...input}, report),
     run: (tx, {id}, input, {version}) => act.sendReport(tx, id, input, version),
   })
 

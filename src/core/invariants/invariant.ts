@@ -1,0 +1,90 @@
+// An invariant is a condition that must always hold for a record, whichever form, import, job or program wrote it.
+import type {Message, Problem} from '#lib'
+import type {Day} from '#thai'
+import type {Reader} from '../db/database.ts'
+import type {TableName} from '../db/rows.ts'
+import type {Action, Subject} from '../permissions/ability.ts'
+import type {EventFilter, RecordedEvent} from '../trail/event.ts'
+
+export type Violation = {
+  /** Shown to whoever caused the violation and to the record's owners, so it must name nothing that is secret from them. */
+  message: Message
+  /** The form fields that can cause it. The error appears at the first one that the submitted form has. */
+  field?: string | readonly string[]
+  /** Tells apart violations of one record that have the same message, such as the IDs of the two rows that overlap. */
+  key?: string
+  /** How bad it is, such as the number of surplus holders. A change that increases it is refused. The default is 1. */
+  size?: number
+  /** Set if the office may really mean it. A form then asks a question, and nothing is refused. */
+  asks?: true
+  /** Set for a fact that is entered twice. It is refused even when a signed paper is recorded. */
+  isDuplicate?: true
+}
+
+/** Finds the records that the events of other record types affect. */
+export type TouchedRecords = Required<EventFilter> & {
+  ids(db: Reader, events: readonly RecordedEvent[]): Promise<readonly string[]>
+}
+
+type Records =
+  | {
+      /** The table of the shared record. Its row is locked before the check, so concurrent changes are checked in turn. */
+      table: TableName
+    }
+  | {
+      table?: undefined
+      /** All IDs, for records that have no row of their own, such as settings. Nothing is locked. */
+      ids: readonly string[]
+    }
+
+export type Invariant<State = never, S extends Subject = Subject> = Records & {
+  /** The name is stored with old violations, as in `personnel.position`. */
+  name: string
+  /** The record's permission subject. Its own events always start the check. */
+  record: S
+  /** Whoever may perform this action on a record gets the task to correct a stored violation. */
+  correctedBy: NoInfer<Action<S>>
+  /** The page that the task opens. The default is the record's page. */
+  href?(id: string): string
+  touchedBy?: TouchedRecords
+  /** Loads what `check` needs for up to 500 records, in a fixed number of queries. The default is the table's rows. */
+  load?(db: Reader, ids: string[]): Promise<readonly ({id: string} & NoInfer<State>)[]>
+  /** A pure function, so that forms and previews can call it with values that are not stored yet. */
+  check(state: State, today: Day): readonly Violation[]
+}
+
+export type AnyInvariant = Records &
+  Pick<Invariant, 'name' | 'record' | 'href' | 'touchedBy' | 'check'> & {
+    correctedBy: string
+    load?(db: Reader, ids: string[]): Promise<readonly {id: string}[]>
+  }
+
+export type FoundViolation = Violation & {invariant: string; id: string}
+
+export const listViolationFields = ({field = []}: Violation): readonly string[] => [field].flat()
+
+/** Selects the violations in `after` that are new, or larger than in `before`. */
+export function selectWorsened<V extends Violation & {invariant?: string; id?: string}>(
+  after: readonly V[],
+  before: readonly V[],
+): V[] {
+  const keyOf = ({invariant, id, message, key, field}: V) => [invariant, id, message.key, key, field].join('\n')
+  const growth = new Map<string, number>()
+  for (const each of after) growth.set(keyOf(each), (growth.get(keyOf(each)) ?? 0) + (each.size ?? 1))
+  for (const each of before) growth.set(keyOf(each), (growth.get(keyOf(each)) ?? 0) - (each.size ?? 1))
+  return after.filter((each) => Number(growth.get(keyOf(each))) > 0)
+}
+
+export function defineInvariant<State, S extends Subject>(invariant: Invariant<State, S>) {
+  return {
+    ...invariant,
+    /**
+     * Lists the errors that a change would cause, for a form's `check` or a preview, so that they appear together with
+     * the other errors. `before` is the stored state, and is omitted for a new record.
+     */
+    listProblems: (today: Day, after: State, before?: State): Problem[] =>
+      selectWorsened(invariant.check(after, today), before ? invariant.check(before, today) : [])
+        .filter(({asks}) => !asks)
+        .map((each) => ({field: listViolationFields(each)[0] ?? '', message: each.message})),
+  }
+}
