@@ -93,6 +93,7 @@ export {translateCitation} from './i18n/citations.ts'
 export {nameImportColumn} from './i18n/import-names.ts'
 export {translateGlossaryTermsToEnglish} from './i18n/terms.ts'
 export {langs, readMessageAreas, type Translate, translator} from './i18n/translator.ts'
+export {type DatedStep, listStepsOutOfOrder} from './invariants/date-order.ts'
 export {findAllViolations, findViolations, storeViolations} from './invariants/invariant.store.ts'
 export {type AnyInvariant, defineInvariant, type TouchedRecords, type Violation} from './invariants/invariant.ts'
 export {

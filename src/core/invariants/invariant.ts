@@ -3,7 +3,7 @@ import type {Message, Problem} from '#lib'
 import type {Day} from '#thai'
 import type {Reader} from '../db/database.ts'
 import type {TableName} from '../db/rows.ts'
-import type {Action, Subject} from '../permissions/ability.ts'
+import type {Ability, Action, Subject} from '../permissions/ability.ts'
 import type {EventFilter, RecordedEvent} from '../trail/event.ts'
 
 export type Violation = {
@@ -44,6 +44,8 @@ export type Invariant<State = never, S extends Subject = Subject> = Records & {
   record: S
   /** Whoever may perform this action on a record gets the task to correct a stored violation. */
   correctedBy: NoInfer<Action<S>>
+  /** Selects the records that the user may correct, if the ability's conditions on the row alone do not decide that. */
+  selectCorrectable?(db: Reader, ability: Ability, ids: string[]): {execute(): Promise<{id: string}[]>}
   /** The page that the task opens. The default is the record's page. */
   href?(id: string): string
   touchedBy?: TouchedRecords
@@ -54,7 +56,7 @@ export type Invariant<State = never, S extends Subject = Subject> = Records & {
 }
 
 export type AnyInvariant = Records &
-  Pick<Invariant, 'name' | 'record' | 'href' | 'touchedBy' | 'check'> & {
+  Pick<Invariant, 'name' | 'record' | 'selectCorrectable' | 'href' | 'touchedBy' | 'check'> & {
     correctedBy: string
     load?(db: Reader, ids: string[]): Promise<readonly {id: string}[]>
   }
@@ -75,6 +77,12 @@ export function selectWorsened<V extends Violation & {invariant?: string; id?: s
   return after.filter((each) => Number(growth.get(keyOf(each))) > 0)
 }
 
+/** Finds the first field of a violation whose value differs between two states, or else its first field. */
+function findChangedField(violation: Violation, after: unknown, before: unknown): string {
+  const fields = listViolationFields(violation)
+  return fields.find((name) => Object(after)[name] !== Object(before)[name]) ?? fields[0] ?? ''
+}
+
 export function defineInvariant<State, S extends Subject>(invariant: Invariant<State, S>) {
   return {
     ...invariant,
@@ -85,6 +93,6 @@ export function defineInvariant<State, S extends Subject>(invariant: Invariant<S
     listProblems: (today: Day, after: State, before?: State): Problem[] =>
       selectWorsened(invariant.check(after, today), before ? invariant.check(before, today) : [])
         .filter(({asks}) => !asks)
-        .map((each) => ({field: listViolationFields(each)[0] ?? '', message: each.message})),
+        .map((each) => ({field: findChangedField(each, after, before), message: each.message})),
   }
 }

@@ -51,12 +51,15 @@ export async function selectCorrectableIds(db: Reader, ability: Ability, invaria
   const {table, record, correctedBy} = invariant
   if (!mayCorrectSome(ability, invariant)) return new Set<unknown>()
   if (!table) return new Set<unknown>(ids)
-  const rows = await readInBatches(ids, (batch) =>
-    asUntypedDatabase(db)
-      .selectFrom(table as 'any')
-      .select('id')
-      .where('id', 'in', batch)
-      .where(visible<Subject>(ability, correctedBy as Action, record, table)),
+  const rows = await readInBatches<string, {id?: unknown}>(
+    ids,
+    (batch) =>
+      invariant.selectCorrectable?.(db, ability, batch) ??
+      asUntypedDatabase(db)
+        .selectFrom(table as 'any')
+        .select('id')
+        .where('id', 'in', batch)
+        .where(visible<Subject>(ability, correctedBy as Action, record, table)),
   )
   return new Set(rows.map(({id}) => id))
 }
