@@ -9,6 +9,7 @@ import {loadIntegrityActorLinks} from './actor-links.ts'
 import {docketDeadlines, undatedDocketTasks} from './clock/tasks.ts'
 import {findComplainantByReceiptHash, listIdentityRevealReviewTasks} from './complainant/complainant.store.ts'
 import {canAccessSomeDocket} from './docket/access.store.ts'
+import {docketDateOrder} from './docket/docket.invariants.ts'
 import {docketRecords, hasUnmanagedOrWithdrawnDockets} from './docket/docket.store.ts'
 import {complaintsPath, docketSubject} from './docket/docket.ts'
 import {accountConfirmationTasks, custodianTasks} from './docket/people/people.tasks.ts'
@@ -16,6 +17,7 @@ import {docketReadersHealthCheck} from './docket/readers.store.ts'
 import {canListDockets} from './docket/tabs.ts'
 import {refreshAllDocketAccess, syncDocketAccess} from './docket/watch/watch.ts'
 import {documents} from './documents.ts'
+import {giftInvariant} from './gift/gift.invariants.ts'
 import {giftPolicies, gifts} from './gift/gift.store.ts'
 import {giftSubject, giftsPath} from './gift/gift.ts'
 import {giftPolicyLivePage, giftStatisticsLivePage} from './gift/live.ts'
@@ -132,6 +134,7 @@ export const integrity: Module = {
     createSubcommissionSyncListener(deps),
     {hears: ['Order'], listen: syncPostChangesWithOrders},
   ],
+  invariants: [docketDateOrder, giftInvariant],
   healthChecks: {cases: docketReadersHealthCheck},
   async start({db}) {
     // The chief auditor is now the fallback case manager, but was not in earlier releases. Schedule a job that decides,

@@ -1,6 +1,6 @@
 // Public pages where somebody without an account sends a complaint or report and follows it with a receipt code.
 
-export {currentReceiptDate} from './office-hours.ts'
+export {currentReceiptDate, getArrivalDate} from './office-hours.ts'
 export {portalRoutes} from './portal.routes.ts'
 export {
   buildPortalFollowUpForm,

@@ -4,7 +4,7 @@
 import type {Reader} from '#core'
 import {type Clock, startOfBangkokDay} from '#lib'
 import {holidayCalendar, readSettings} from '#services/settings'
-import {type Calendar, type Day, fromEpochDayNumber, isWorkingDay, toEpochDayNumber} from '#thai'
+import {bangkokDay, type Calendar, type Day, fromEpochDayNumber, isWorkingDay, toEpochDayNumber} from '#thai'
 
 /**
  * Returns the date on which a submission counts as received. Times are `HH:MM`. In a year without a holiday table every
@@ -14,6 +14,20 @@ export function calculateOfficialReceiptDate(day: Day, time: string, closesAt: s
   let count = toEpochDayNumber(day) + (time >= closesAt ? 1 : 0)
   while (isWorkingDay(fromEpochDayNumber(count), calendar) === false) count += 1
   return fromEpochDayNumber(count)
+}
+
+/**
+ * Returns the first date on which the office could act on a submission. That precedes the official date of receipt if the
+ * submission arrived outside office hours.
+ */
+export function getArrivalDate(
+  {receivedOn, recordedAt}: {receivedOn: Day; recordedAt: string},
+  calendar: Calendar,
+): Day {
+  const recordedOn = bangkokDay(recordedAt)
+  const isDeferred =
+    recordedOn < receivedOn && receivedOn <= calculateOfficialReceiptDate(recordedOn, '24:00', '24:00', calendar)
+  return isDeferred ? recordedOn : receivedOn
 }
 
 /** Returns the official date of receipt for a submission that arrives now. */

@@ -7,6 +7,7 @@ import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError} from '#web/fields'
 import {complaintChannels, complaintsPath} from '../docket/docket.ts'
+import {listOriginProblems} from '../docket/origin.ts'
 import {plausibleDateRange} from '../step/ask.ts'
 import {buildComplainantFields, complaintContentFields, validateAnonymityChoice} from './letter.ts'
 
@@ -74,8 +75,6 @@ export function validateComplaintEntry(input: Partial<ComplaintEntryInput>, toda
     ...needed.filter((name) => !input[name]).map((name) => buildFieldError(name, 'intake.problem.needed')),
     ...unasked.filter((name) => input[name]).map((name) => buildFieldError(name, 'intake.problem.unasked')),
     ...(receivedOn && receivedOn > today ? [buildFieldError('receivedOn', 'docket.problem.notYet')] : []),
-    ...(receivedOn && centreOn && centreOn > receivedOn
-      ? [buildFieldError('centreOn', 'intake.problem.centreLater')]
-      : []),
+    ...listOriginProblems({receivedOn, centreOn}, 'centreOn'),
   ]
 }

@@ -24,7 +24,7 @@ import {raiseDocketAlert} from '../docket/oversight.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {listAllAppointedMembers} from '../inquiry/member-sync.ts'
 import {findDocketStepKind} from '../kinds.ts'
-import {getEarliestStepDate, parseStepDate} from '../step/backdating.ts'
+import {parseStepDate} from '../step/backdating.ts'
 import {isDocketOrderStep, registerOrderNumber} from '../step/order-number.ts'
 import {docketStepDocumentTemplate} from '../step/paper.ts'
 import {loadStepSigningPolicy} from '../step/signer.ts'
@@ -167,15 +167,6 @@ function preserveMemberKeys(at: DocketStepContext, {details: old}: DocketStep, {
     member.key = (seats.find((seat) => personOf(seat) === personOf(member)) ?? vacated.shift() ?? member).key
 }
 
-function isTooEarly(dossier: Dossier, step: DocketStep): boolean {
-  const kind = findDocketStepKind(step.kind)
-  return Boolean(
-    kind &&
-      wereStepPreconditionsMet(findDocketStepKind, dossier, step) &&
-      step.onDay < (getEarliestStepDate(kind, reconstructDocketBeforeStep(findDocketStepKind, dossier, step)) ?? ''),
-  )
-}
-
 function assertConsistentCorrection(before: Dossier, old: DocketStep, corrected: DocketStep): void {
   const place = before.steps.indexOf(old)
   const after = {...before, steps: before.steps.with(place, corrected)}
@@ -186,8 +177,6 @@ function assertConsistentCorrection(before: Dossier, old: DocketStep, corrected:
     throw invalidField('onDay', 'docket.problem.notThen')
   const [groundless] = listInvalidatedSteps(findDocketStepKind, before, after.steps)
   if (groundless) throw dependentStepConflict(groundless)
-  const passed = before.steps.slice(place + 1).find((step) => isTooEarly(after, step) && !isTooEarly(before, step))
-  if (passed) throw invalidField('onDay', 'docket.problem.afterLater', {kind: passed.kind, day: passed.onDay})
 }
 
 /**

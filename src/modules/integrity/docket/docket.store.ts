@@ -183,6 +183,9 @@ export const listDocketStepRows = (db: Reader, docketId: string) =>
 
 export const docketStepById = (db: Reader, id: string) => rowById(db, 'docketStep', id)
 
+export const listUndestroyedDockets = (db: Reader, ids: string[]) =>
+  db.selectFrom('docket').selectAll().where('id', 'in', ids).where('destroyedOn', 'is', null).execute()
+
 export const docketById = (db: Reader, id: string) =>
   db.selectFrom('docket').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 

@@ -33,7 +33,7 @@ import type {
   paperGiftReportFields,
 } from './gift.fields.ts'
 import {giftById, giftPolicies, gifts, isGiftRuledOnPaper} from './gift.store.ts'
-import {giftPath, giftPolicyDocumentType, giftPolicySubject, giftReportingStartDate, giftSubject} from './gift.ts'
+import {giftPath, giftPolicyDocumentType, giftPolicySubject, giftSubject} from './gift.ts'
 import {loadGiftLaw} from './law.ts'
 import {validateGiftPolicyDate} from './policy.actions.ts'
 import {findRulingSignerName} from './ruling-signer.ts'
@@ -223,8 +223,6 @@ export const giftReportCorrection = gifts.correction({
     const columns = buildGiftColumns(input)
     if (gift.ruling === 'kept' && !canKeepGift({...gift, ...columns}, await loadGiftLaw(deps, tx.db)))
       throw conflict('gift.problem.rulingFirst')
-    if (gift.settledOn && gift.settledOn < input.receivedOn)
-      throw invalidField('receivedOn', 'gift.problem.tooLate', {day: gift.settledOn})
     const attached = pluckIds(await listGiftAttachments(tx.db, gift.id))
     if (!wrongScans.every((fileId) => attached.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
     await removeScans(tx, giftSubject, gift.id, {wrongScans, reason})
@@ -324,10 +322,6 @@ export const giftReportOnPaperHandler: SignatureHandler = {
   },
   async correct(tx, {subjectId}, {doneOn, paperNumber}, deps) {
     const gift = await gifts.locked(tx, subjectId, null)
-    const [next] = [gift.completedOn, gift.sentUpOn, gift.decidedOn].filter((day) => day !== null).sort()
-    if (doneOn < giftReportingStartDate(gift))
-      throw invalidField('doneOn', 'gift.problem.tooEarly', {day: giftReportingStartDate(gift)})
-    if (next && doneOn > next) throw invalidField('doneOn', 'gift.problem.tooLate', {day: next})
     await gifts.change(tx, gift, {reportedOn: doneOn})
     await archiveGiftReport(tx, deps, subjectId, {letter: paperNumber, isSamePaper: true})
   },

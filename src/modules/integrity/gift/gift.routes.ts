@@ -35,6 +35,7 @@ import {buildFieldError, readYearFilter} from '#web/fields'
 import {requireStateAllowsChange, validatePastActionDate} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
+import {giftInvariant} from './gift.invariants.ts'
 import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
 import {giftMemorandum} from './gift.paper.ts'
 import {giftListSource} from './gift.source.ts'
@@ -56,8 +57,20 @@ const topCrumb = (t: Translate) => ({label: t('gift.nav'), href: giftsPath})
 
 const problemIf = (isSo: unknown, field: string, key = 'form.required') => (isSo ? [buildFieldError(field, key)] : [])
 
-function validateGiftReport(input: Partial<fields.GiftReportInput>, today: Day): Problem[] {
-  const {firstItem = [], furtherItems = [], receiver, relation, knownOn, receivedOn} = input
+type GiftDates = Parameters<typeof giftInvariant.check>[0] & {doneOn?: Day | undefined}
+
+/** Validates the dates that a form enters. `gift` is omitted for a new declaration. */
+const validateGiftDates = (dates: GiftDates, today: Day, gift?: GiftTable): Problem[] => [
+  ...Object.entries(dates).flatMap(([name, day]) => validatePastActionDate(name, day as Day | null, today)),
+  ...giftInvariant.listProblems(today, {...gift, ...dates, ...(dates.doneOn && {reportedOn: dates.doneOn})}, gift),
+]
+
+function validateGiftReport(
+  input: Partial<fields.GiftReportInput> & GiftDates,
+  today: Day,
+  gift?: GiftTable,
+): Problem[] {
+  const {firstItem = [], furtherItems = [], receiver, relation, knownOn, receivedOn, doneOn} = input
   // An item needs both a name and a value. The first item is always required.
   const begun = [...firstItem, ...furtherItems.filter(({what, value}) => what !== null || value !== null)]
   return [
@@ -65,8 +78,7 @@ function validateGiftReport(input: Partial<fields.GiftReportInput>, today: Day):
       ...problemIf(what === null, `what${key}`),
       ...problemIf(value === null, `value${key}`),
     ]),
-    ...validatePastActionDate('receivedOn', receivedOn, today),
-    ...validatePastActionDate('knownOn', knownOn, today, receivedOn),
+    ...validateGiftDates({receivedOn, knownOn, doneOn}, today, gift),
     ...problemIf(receiver && relation === null, 'relation'),
     ...problemIf(receiver === null && (relation || knownOn), 'receiver'),
   ]
@@ -139,10 +151,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
     ...shared,
     fields: fields.paperGiftReportFields,
     lead: ({reporter}) => ({reporter}),
-    check: ({doneOn, ...input}) => [
-      ...validateGiftReport(input, clock.today()),
-      ...validatePastActionDate('doneOn', doneOn, clock.today(), input.knownOn ?? input.receivedOn),
-    ],
+    check: (input) => validateGiftReport(input, clock.today()),
     run: (tx, {officialId}, input) => act.recordGiftReport(tx, deps, officialId, input),
     redirect: giftPath,
     created: true,
@@ -159,7 +168,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
       wrongScans: buildScanOptions(await act.listGiftAttachments(db, gift.id)),
     }),
     values: reportValues,
-    check: (input, {reportedOn}) => validateGiftReport(input, reportedOn),
+    check: (input, gift) => validateGiftReport(input, clock.today(), gift),
   })
   form('edit', {
     path: `${giftPath(':id')}/edit`,
@@ -168,7 +177,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
     ...correctionForm(deps, act.ownGiftReportCorrection),
     values: reportValues,
     page: (_, t) => formLabels('gift.correct', 'gift.save', t),
-    check: (input, {reportedOn}) => validateGiftReport(input, reportedOn),
+    check: (input, gift) => validateGiftReport(input, clock.today(), gift),
     flash: 'gift.said.corrected',
   })
 }
@@ -222,10 +231,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
     part: signedDocumentPart(deps, giftMemorandum, {day: 'sentUpOn', number: 'sentUpLetter'}),
     widgets: (_, t) => ({sentUpTo: {suggestions: [t('gift.aboveGovernor')]}}),
     suggest: () => ({sentUpOn: clock.today()}),
-    check: ({sentUpOn}, {reportedOn, decidedOn}) =>
-      sentUpOn && decidedOn && sentUpOn > decidedOn
-        ? [buildFieldError('sentUpOn', 'gift.problem.tooLate', {day: decidedOn})]
-        : validatePastActionDate('sentUpOn', sentUpOn, clock.today(), reportedOn),
+    check: ({sentUpOn}, gift) => validateGiftDates({sentUpOn}, clock.today(), gift),
     run: (tx, {id}, input, {version}) => act.sendGiftReportToMinistry(tx, deps, id, {...input, version}),
   })
   form('paper-decision', {
@@ -243,7 +249,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
       return [
         ...(await rulingProblems(input, gift)),
         ...problemIf(isOwn, 'decidedByName', 'gift.problem.ownGift'),
-        ...validatePastActionDate('decidedOn', decidedOn, clock.today(), gift.sentUpOn ?? gift.reportedOn),
+        ...validateGiftDates({decidedOn}, clock.today(), gift),
       ]
     },
     run: (tx, {id}, input, {version}) => act.recordGiftRulingFromPaper(tx, deps, id, {...input, version}),
@@ -261,7 +267,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
     suggest: () => ({settledOn: clock.today()}),
     check: ({outcome, settledOn, settledWords}, gift) => [
       ...problemIf(outcome && !listAllowedSettlements(gift).includes(outcome), 'outcome', 'gift.ordered.handed-over'),
-      ...validatePastActionDate('settledOn', settledOn, clock.today(), gift.receivedOn),
+      ...validateGiftDates({settledOn}, clock.today(), gift),
       ...problemIf(outcome === 'handed-over' && settledWords === null, 'settledWords', 'gift.help.settledWords'),
     ],
     run: (tx, {id}, input, {version}) => act.recordGiftReturnOrHandover(tx, deps, id, {...input, version}),
@@ -270,9 +276,9 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
     ...change('completeness'),
     fields: fields.giftReportMissingDetailsFields,
     values: (gift) => ({itemsMissing: listMissingGiftReportDetails(gift), completedOn: gift.completedOn}),
-    check: ({itemsMissing, completedOn}, {reportedOn}) => [
+    check: ({itemsMissing, completedOn}, gift) => [
       ...problemIf(completedOn && itemsMissing?.length === 0, 'itemsMissing', 'form.choiceRequired'),
-      ...validatePastActionDate('completedOn', completedOn, clock.today(), reportedOn),
+      ...validateGiftDates({completedOn}, clock.today(), gift),
     ],
     run: (tx, {id}, input, {version}) => act.recordGiftReportCompleteness(tx, id, {...input, version}),
   })

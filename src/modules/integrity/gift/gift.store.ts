@@ -1,5 +1,6 @@
 import {type Ability, buildNameLookup, cached, createRowPrecheck, entity, type Reader, rowById, translator} from '#core'
-import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
+import {pluckIds} from '#lib'
+import {buildNormalisedSearchText, type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
 import {
   giftName,
   giftPath,
@@ -78,6 +79,20 @@ export async function isGiftRuledOnPaper(db: Reader, id: string): Promise<boolea
     .orderBy('id', 'desc')
     .executeTakeFirst()
   return latest?.type === onPaper
+}
+
+/** Loads gifts, each with its reporter's other gifts of the same date, giver and value. Withdrawn gifts are left out. */
+export async function loadGiftsWithDuplicates(db: Reader, ids: string[]) {
+  const days = db.selectFrom('gift').select('receivedOn').where('id', 'in', ids)
+  const rows = await selectUnwithdrawnGifts(db).where('receivedOn', 'in', days).execute()
+  const alike = Map.groupBy(rows, ({officialId, accountId, receivedOn, giver, amount}) =>
+    [officialId ?? accountId, receivedOn, amount, buildNormalisedSearchText(giver)].join(),
+  )
+  return [...alike.values()].flatMap((group) =>
+    group
+      .filter(({id}) => ids.includes(id))
+      .map((gift) => ({...gift, duplicateIds: pluckIds(group.filter((other) => other !== gift))})),
+  )
 }
 
 export const giftById = (db: Reader, id: string) =>

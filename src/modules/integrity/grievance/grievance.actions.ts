@@ -16,6 +16,7 @@ import {
   isSameDocketPerson,
   refreshDocketAccess,
 } from '../docket/guard.ts'
+import {listOriginProblems} from '../docket/origin.ts'
 import {hasActiveCaseManager} from '../docket/readers.store.ts'
 import {disciplineParameters} from '../law.ts'
 import * as ask from '../step/ask.ts'
@@ -70,7 +71,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: RequestState['body
     problems.push({field: 'superior', message: matchedOfficial})
   if (posting && posting.officialId === aggrieved?.officialId) refuse('superior', 'grievance.problem.himself')
   if (receivedOn > tx.today) refuse('receivedOn', 'docket.problem.notYet')
-  if (causeKnownOn > receivedOn) refuse('causeKnownOn', 'grievance.problem.knownLater')
+  problems.push(...listOriginProblems({receivedOn, causeKnownOn}, 'causeKnownOn'))
   if (problems.length > 0) throw invalid(problems)
 
   const superior = toPersonRef(posting ?? {name: input.superior})

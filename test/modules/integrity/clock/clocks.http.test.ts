@@ -164,7 +164,7 @@ test('an accused official’s deadline that falls on the Songkran holiday moves 
 
 test('without a holiday table, an official’s deadline moves past the weekend and is marked as uncertain', async (t) => {
   const {docket, setDay} = await office(t)
-  const {put, page} = await docket({kind: 'grievance'}, [])
+  const {put, page} = await docket({kind: 'grievance', receivedOn: '2031-01-06'}, [])
   setDay('2031-01-06')
   await put('grievance-filed', {causeKnownOn: '2030-12-05'})
   const {model} = (await page()).sections.main.find(({view}: {view: string}) => view === 'integrity/clock/_section')

@@ -8,7 +8,7 @@ const own = '/integrity/own'
 const byHand = {way: 'hand', knownOn: '2027-01-15'} as const
 
 /** Sets up an inquiry with two accused. Each document contains its own name, so that tests can identify it. */
-async function inquiry(t: ExecutionContext) {
+async function inquiry(t: ExecutionContext, onDay?: string) {
   const office = await setUpComplaintCaseOffice(t)
   const other = await office.colleague('ร่วม ถูกกล่าวหา')
   const docket = await office.docket({}, [office.accused, other])
@@ -21,7 +21,7 @@ async function inquiry(t: ExecutionContext) {
     accusedId?: string,
   ) {
     const drawn = {form: 'record' as const, title: name, opening: `paper:${name}`, blocks: [], closing: ''}
-    papers[name] = await docket.write({kind, details, paper: drawn} as never, accusedId)
+    papers[name] = await docket.write({kind, details, paper: drawn, onDay} as never, accusedId)
   }
   /** Lists the documents that `who` can open, and asserts that their page links to exactly those documents. */
   async function readBy(who: Client): Promise<string[]> {
@@ -102,7 +102,7 @@ test('after a password reset, the accused cannot open case documents until staff
 })
 
 test('the accused sees only their own deadline to object, moved to the next working day', async (t) => {
-  const {accused, put, his, hers} = await inquiry(t)
+  const {accused, put, his, hers} = await inquiry(t, '2027-01-08')
   await put('order-served', {way: 'hand', knownOn: '2027-01-09'}, '2027-01-09', his)
   await put('order-served', byHand, undefined, hers)
   const [{due}] = (await accused.getJson(own)).json().matters

@@ -21,11 +21,13 @@ import {isDocketOrderStep, registerOrderNumber, validateDocketOrderNumber} from 
 import {applyStepEffects} from '../../step/step.actions.ts'
 import type {DocketStepContext} from '../../step/step.ts'
 import {buildStepContext, writeStep} from '../../step/step-write.ts'
+import {listReceiptDateProblems} from '../docket.invariants.ts'
 import {docketSteps, dockets, listDocketStepRows} from '../docket.store.ts'
 import {complaintCategories, docketStepSubject, docketSubject} from '../docket.ts'
 import type {DocketStep, StepSummary} from '../dossier.ts'
 import {refreshDocketAccess} from '../guard.ts'
 import {lockDocket, refreshDocketState} from '../lock.ts'
+import {listOriginProblems} from '../origin.ts'
 import {raiseDocketAlert} from '../oversight.ts'
 import type {DocketStepTable, DocketTable} from '../tables.ts'
 import {buildDocketFieldError, defineDocketPeopleForm} from './people.ts'
@@ -83,19 +85,6 @@ function buildCorrectionFields(at: DocketStepContext): ask.StepQuestions {
 }
 
 /**
- * A corrected receipt date must not be later than the docket's steps. These step types are exempt, because they may
- * predate the complaint or simply repeat its receipt date.
- */
-const stepsIgnoredForReceiptDate = [
-  'note',
-  'taken-over',
-  'grievance-filed',
-  'accused-moved',
-  'accused-left',
-  'accused-died',
-]
-
-/**
  * The form that corrects a docket's title, category and receipt details. The previous values go into the case diary,
  * because the audit trail stores none of a complaint's text.
  */
@@ -106,19 +95,17 @@ export const docketCorrectionForm = defineDocketPeopleForm({
   versioned: true,
   isCorrection: true,
   asks: buildCorrectionFields,
-  problems(at, input) {
+  async problems(at, input) {
     const changes = pickChanges(at, input)
     const isRead = Object.keys(buildCorrectionFields(at)).every((name) => name === 'reason' || name in input)
     if (isRead && Object.keys(changes).length === 0) return [buildDocketFieldError('title', 'unchanged')]
     if (!changes.receivedOn && !changes.originOn) return []
     const {receivedOn, originOn} = {...readStoredValues(at), ...changes}
     if (receivedOn > at.today) return [buildFieldError('receivedOn', 'docket.problem.notYet')]
-    const passed = at.steps.find(({kind, onDay}) => onDay < receivedOn && !stepsIgnoredForReceiptDate.includes(kind))
+    const origin = at.docket.kind === 'grievance' ? {causeKnownOn: originOn} : {centreOn: originOn}
     return [
-      ...(passed
-        ? [buildFieldError('receivedOn', 'docket.problem.afterLater', {kind: passed.kind, day: passed.onDay})]
-        : []),
-      ...(originOn && originOn > receivedOn ? [buildDocketFieldError('originOn', 'afterReceipt')] : []),
+      ...(await listReceiptDateProblems(at, receivedOn)),
+      ...listOriginProblems({...origin, receivedOn}, 'originOn'),
     ]
   },
   async act(tx, at, input) {
