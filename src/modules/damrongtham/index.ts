@@ -8,6 +8,7 @@ import {audienceWithPermission, combineTaskAudiences, defineDeadlineSource, defi
 import {complaintExclusionAbilities, loadBarredRecordIds} from './concern/abilities.ts'
 import {backfillMatterAccessBars, propagateMatterAccessBars} from './concern/propagate-bars.ts'
 import {matterReadersHealthCheck} from './concern/readers.ts'
+import {disputeDateOrder} from './consumer/consumer.invariants.ts'
 import {disputeAgendaProposals} from './consumer/consumer.offer.ts'
 import {disputeRuleSubject} from './consumer/consumer.rule-subject.ts'
 import {disputeRecordKinds} from './consumer/consumer.store.ts'
@@ -24,7 +25,9 @@ import {
 import {visitRecords} from './field/visit.store.ts'
 import {createDocketToMatterListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
+import {oneReferralPerRecipient, referralDateOrder} from './link/link.invariants.ts'
 import {referralAnswerDeadlines, referralTasks} from './link/tasks.ts'
+import {matterDateOrder} from './matter/matter.invariants.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {centreHomePath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
@@ -34,6 +37,7 @@ import {centreMatterTasks} from './notification/tasks.ts'
 import {buildOpenMattersImport} from './opening/opening.actions.ts'
 import {externalExportLayouts} from './outside/outside.store.ts'
 import {buildExternalMattersImport} from './outside/outside-import.actions.ts'
+import {permitDateOrder} from './permission/permission.invariants.ts'
 import {permitRuleSubject} from './permission/permission.rule-subject.ts'
 import {permitManuals, permitRequests} from './permission/permission.store.ts'
 import {createReasonRedactor} from './petitioner/naming.ts'
@@ -89,6 +93,11 @@ export const damrongtham: Module = {
     {hears: [matterSubject, 'AgendaItem'], listen: propagateMatterAccessBars},
     {hears: [matterSubject, link.referralSubject, disputeSubject], listen: syncTimelinesWithEvents},
   ],
+  invariants: [matterDateOrder, disputeDateOrder, referralDateOrder, oneReferralPerRecipient, permitDateOrder],
+  proposedTexts: {
+    hears: [matterSubject],
+    read: async () => [(await import('./link/letter.texts.ts')).referralLetterTexts],
+  },
   imports: {
     outside: buildExternalMattersImport,
     'open-matters': buildOpenMattersImport,

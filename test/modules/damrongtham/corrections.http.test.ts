@@ -67,7 +67,13 @@ test('correcting the receipt date updates the matter’s letters, and a matter n
 
 test('an unsigned letter is returned when the receipt date that it cites is corrected', async (t) => {
   const {sorted, officer} = await office(t)
-  const matter = await sorted({receivedOn: '2027-01-04'})
+  const matter = await sorted({
+    receivedOn: '2027-01-04',
+    title: typed.what,
+    what: typed.what,
+    district: null,
+    subdistrict: null,
+  })
   const unsigned = await matter.proposed()
   await submitAndConfirm(t, officer, `${matter.address}/correction`, {...typed, receivedOn: '4/1/2570'})
   t.is((await unsigned.row()).state, 'proposed')
@@ -92,8 +98,8 @@ test('withdrawing a notification removes it from every petitioner’s tracking p
     view.includes('telling'),
   ).model.told
   t.deepEqual(await listRejectedCorrectionFields(officer, correct, {onDay: '1/1/2570', reason: ''}), [
-    'onDay',
     'reason',
+    'onDay',
   ])
   await submitAndConfirm(t, officer, correct, {onDay: '8/1/2570', letter: 'มห 1/12'})
   t.is((await rowOf(other.id)).toldOn, '2027-01-08')

@@ -20,7 +20,7 @@ import {
   serviceCounterPrintViewName,
 } from '../counter/paper.ts'
 import {requireMatterLetterEditor} from '../letters/authorship.ts'
-import {assertSignatureDateInRange, letterNumberingReason} from '../letters/numbering.ts'
+import {letterNumberingReason} from '../letters/numbering.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {
@@ -151,7 +151,7 @@ const reason = letterNumberingReason
 const evidence: DocumentTemplate = {
   ...disputeTemplate('consumer-evidence', 'evidenceAskedOn', buildEvidenceRequestLetter),
   async recordNumber(tx, deps, id, {letter, signedOn}) {
-    assertSignatureDateInRange((await matters.lockForUpdate(tx, id, 'edit', null)).receivedOn, signedOn)
+    await matters.lockForUpdate(tx, id, 'edit', null)
     const dispute = await disputes.locked(tx, id, null)
     await disputes.change(tx, dispute, {evidenceLetter: letter, evidenceAskedOn: signedOn}, 'changed', {reason})
     await archiveIssuedDocument(tx, deps, evidence, id, {on: signedOn, reason, isSamePaper: true})
@@ -163,9 +163,8 @@ const invitation: DocumentTemplate = {
   hasSecondLetter: true,
   async recordNumber(tx, deps, id, {letter, secondLetter = null, signedOn}) {
     const {disputeId} = orNotFound(await mediationById(tx.db, id))
-    const {receivedOn, unitId} = await matters.lockForUpdate(tx, disputeId, 'edit', null)
+    const {unitId} = await matters.lockForUpdate(tx, disputeId, 'edit', null)
     const meeting = await mediations.locked(tx, id, null)
-    assertSignatureDateInRange(receivedOn, signedOn, meeting.plannedOn)
     await mediations.change(tx, meeting, {letter, secondLetter, invitedOn: signedOn}, 'meeting-corrected', {
       unitId,
       reason,
@@ -181,7 +180,6 @@ const referral: DocumentTemplate = {
   async recordNumber(tx, deps, id, {letter, secondLetter = null, signedOn}) {
     await matters.lockForUpdate(tx, id, 'edit', null)
     const dispute = await disputes.locked(tx, id, null)
-    assertSignatureDateInRange(dispute.unsettledKnownOn, signedOn, dispute.decidedOn)
     await disputes.change(tx, dispute, {letter, secondLetter, referredOn: signedOn}, 'changed', {reason})
     await archiveIssuedDocument(tx, deps, referral, id, {on: signedOn, reason, isSamePaper: true})
   },

@@ -11,7 +11,7 @@ import {
   describeStepWithdrawalEffects,
   requireOwnProperty,
   stepWithdrawalFields,
-  validateDateOrder,
+  validateNotInFuture,
 } from '../counter/step.ts'
 import {buildCorrectionFormLabels, createMatterFormGroup} from '../desk/matter-form.ts'
 import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
@@ -32,6 +32,7 @@ import {
   mediationCorrectionFields,
   toNullColumns,
 } from './consumer.actions.ts'
+import {listDisputeDateProblems} from './consumer.invariants.ts'
 import {buildConsumerReceipt, disputeTemplates} from './consumer.papers.ts'
 import {disputes, findDisputeWithNumber, listMediations} from './consumer.store.ts'
 import {
@@ -42,7 +43,6 @@ import {
   maxMediationMeetings,
   mediationCorrectionPath,
 } from './consumer.ts'
-import {earliestNextStepDate} from './mediation.steps.ts'
 import {requireDispute} from './sheet.steps.ts'
 
 export function consumerRoutes(router: Routes, deps: Deps): void {
@@ -80,17 +80,13 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     adapt: ({entry: dispute}) =>
       toNullColumns(Object.values(disputeStepColumns).flatMap((columns) => (dispute[columns[0]] ? [] : columns))),
     page: ({title}, t) => buildCorrectionFormLabels('correct', 'papers', title, t),
-    check: (input, {it, receivedOn}) => [
-      ...validateDateOrder([receivedOn, ['noticesToldOn', input.noticesToldOn], it.today]),
-      ...validateDateOrder([receivedOn, ['evidenceAskedOn', input.evidenceAskedOn], it.today]),
-      ...validateDateOrder([
-        earliestNextStepDate(it),
-        ['settledOn', input.settledOn],
-        ['unsettledKnownOn', input.unsettledKnownOn],
-        ['referredOn', input.referredOn],
-        ['decidedOn', input.decidedOn],
+    check: (input, {it}) => [
+      ...validateNotInFuture(
+        input,
+        ['noticesToldOn', 'evidenceAskedOn', 'settledOn', 'unsettledKnownOn', 'referredOn', 'decidedOn'],
         it.today,
-      ]),
+      ),
+      ...listDisputeDateProblems(input, it),
     ],
   })
   form('centreCorrection', {
@@ -107,14 +103,15 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     version: ({dispute}) => dispute.version,
     values: ({entry: meeting}) => ({...meeting, mayRecord: meeting.offer !== null}),
     page: ({entry: {round}}, t) => buildCorrectionFormLabels('correct', 'meeting', t('consumer.round', {round}), t),
-    check({plannedOn, heldOn, offer, mayRecord, result}, {it, dispute, entry: meeting, receivedOn}) {
+    check({plannedOn, heldOn, offer, mayRecord, result}, {it, entry: meeting}) {
       const {round} = meeting
-      const earliest = it.meetings[round - 2]?.heldOn ?? receivedOn
-      const endedOn = dispute.settledOn ?? (result === 'failed' ? dispute.referredOn : dispute.unsettledKnownOn)
-      const next = result === meeting.result ? (it.meetings[round]?.heldOn ?? endedOn) : null
+      // Another result withdraws the later steps, and a failed meeting dates the finding that the dispute is unsettled.
+      const isSameResult = result === meeting.result
+      const later = isSameResult ? it : {...it, dispute: null, meetings: it.meetings.slice(0, round)}
+      const dates = {plannedOn, heldOn, invitedOn: null, ...(result === 'failed' && {unsettledKnownOn: null})}
       return [
-        ...validateDateOrder([earliest, ['plannedOn', plannedOn]]),
-        ...validateDateOrder([earliest, ['heldOn', heldOn], next, it.today]),
+        ...validateNotInFuture({heldOn}, ['heldOn'], it.today),
+        ...listDisputeDateProblems(dates, later, round),
         ...(offer && !mayRecord ? [buildFieldError('mayRecord', 'consumer.problem.mayRecord')] : []),
         ...(result === 'again' && round >= maxMediationMeetings(it)
           ? [buildFieldError('result', 'centreCorrection.problem.lastMeeting')]

@@ -80,6 +80,17 @@ export const listMediations = (db: Reader, ids: readonly string[]) =>
     .orderBy('round')
     .execute()
 
+export async function loadDisputesWithMeetings(db: Reader, ids: string[]) {
+  const rows = await withMatter(db)
+    .selectAll('consumerDispute')
+    .select('matter.receivedOn')
+    .where('consumerDispute.id', 'in', ids)
+    .where(excludeMistakenMattersCondition)
+    .execute()
+  const meetings = Map.groupBy(rows.length > 0 ? await listMediations(db, ids) : [], ({disputeId}) => disputeId)
+  return rows.map((row) => ({...row, meetings: meetings.get(row.id) ?? []}))
+}
+
 /**
  * Finds a consumer dispute's mediation meeting by its sequence number (`round`). Withdrawn meetings are included,
  * because a new invitation for that round reuses the withdrawn meeting's row.

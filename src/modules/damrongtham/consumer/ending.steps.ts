@@ -14,10 +14,11 @@ import {
 import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
 import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
+import {listDisputeDateProblems} from './consumer.invariants.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
 import {type DisputeCase, disputeSubject, isReferralRequiredAfterClosing, nextDisputeStep} from './consumer.ts'
-import {canHoldMediation, earliestNextStepDate} from './mediation.steps.ts'
+import {canHoldMediation} from './mediation.steps.ts'
 import {defineDisputeStep, findCentreNextDisputeStep, requireDispute} from './sheet.steps.ts'
 
 export const disputeClosingNoteTexts = {
@@ -53,13 +54,14 @@ export const disputeSettlementStep = defineDisputeStep({
     return (isAgreed(it) || (isUnderNegotiation(it) && findCentreNextDisputeStep(it) !== 'record')) && 'also'
   },
   fields: (it) => ({
-    settledOn: boundedActionDateField(earliestNextStepDate(it), it.today),
+    settledOn: boundedActionDateField(null, it.today),
     terms: field.textarea(8000, {rows: 6, help: true}),
   }),
   values: ({dispute}) => dispute,
   suggest: ({dispute, meetings, today}) => ({
     settledOn: dispute?.settledOn ?? meetings.findLast(({result}) => result === 'agreed')?.heldOn ?? today,
   }),
+  check: (input, it) => listDisputeDateProblems(input, it),
   async take(tx, deps, it, input) {
     await disputes.change(tx, requireDispute(it), input, 'settled')
     await archiveIssuedDocument(tx, deps, disputeTemplates.agreement, it.matter.id, {on: input.settledOn})
@@ -77,9 +79,10 @@ export const disputeNotSettledStep = defineDisputeStep({
   },
   fields: (it) => ({
     unsettledWhy: field.radios(unsettledReasons(it), 'consumer.unsettledWhy'),
-    unsettledKnownOn: boundedActionDateField(it.dispute?.settledOn ?? earliestNextStepDate(it), it.today),
+    unsettledKnownOn: boundedActionDateField(null, it.today),
   }),
   values: ({today}) => ({unsettledKnownOn: today}),
+  check: (input, it) => listDisputeDateProblems(input, it),
   async take(tx, _deps, it, input) {
     const dispute = requireDispute(it)
     await disputes.change(tx, dispute, input, 'unsettled')
@@ -94,9 +97,9 @@ const pendingStep = (it: DisputeCase) =>
 
 export const subcommitteeReferralStep = defineDisputeStep({
   offered: (it) => (pendingStep(it) === 'referral' ? 'next' : pendingStep(it) === 'outcome' && 'also'),
-  fields: ({dispute, today}) => ({
+  fields: ({today}) => ({
     opinion: longTextField({help: true}),
-    referredOn: boundedActionDateField(dispute?.unsettledKnownOn ?? null, today),
+    referredOn: boundedActionDateField(null, today),
     letter: counterLetterNumberField,
     secondLetter: secondLetterNumberField,
     signer: optionalSignerField,
@@ -108,6 +111,7 @@ export const subcommitteeReferralStep = defineDisputeStep({
     letter: dispute?.letter,
     secondLetter: dispute?.secondLetter,
   }),
+  check: (input, it) => listDisputeDateProblems(input, it),
   async take(tx, deps, it, {signer, ...input}) {
     const dispute = requireDispute(it)
     await disputes.change(tx, dispute, input, 'referred')
@@ -120,11 +124,12 @@ export const subcommitteeReferralStep = defineDisputeStep({
 
 export const subcommitteeDecisionStep = defineDisputeStep({
   offered: (it) => pendingStep(it) === 'outcome' && (it.matter.state === 'ours' ? 'next' : 'also'),
-  fields: ({dispute, today}) => ({
-    decidedOn: boundedActionDateField(dispute?.referredOn ?? null, today),
+  fields: ({today}) => ({
+    decidedOn: boundedActionDateField(null, today),
     decision: longTextField({}),
   }),
   values: ({today}) => ({decidedOn: today}),
+  check: (input, it) => listDisputeDateProblems(input, it),
   async take(tx, deps, it, input) {
     const dispute = requireDispute(it)
     await disputes.change(tx, dispute, input, 'decided')

@@ -14,6 +14,7 @@ import {
   optionalBoundedActionDateField,
   secondLetterNumberField,
 } from '../counter/step.ts'
+import {listDisputeDateProblems} from './consumer.invariants.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes, findMediationByRound, mediations} from './consumer.store.ts'
 import {type DisputeCase, getMediationDeadline, maxMediationMeetings} from './consumer.ts'
@@ -21,12 +22,6 @@ import {defineDisputeStep, findCentreNextDisputeStep, requireDispute} from './sh
 
 const findPlannedMeeting = ({meetings}: DisputeCase) => meetings.find(({heldOn}) => heldOn === null)
 const meetingsHeld = ({meetings}: DisputeCase) => meetings.filter(({heldOn}) => heldOn !== null)
-
-/**
- * Returns the earliest possible date of the next step: that of the last mediation meeting, or else of the matter's
- * receipt.
- */
-export const earliestNextStepDate = (it: DisputeCase) => meetingsHeld(it).at(-1)?.heldOn ?? it.matter.receivedOn
 
 export const canHoldMediation = (it: DisputeCase): boolean =>
   meetingsHeld(it).length < maxMediationMeetings(it) && it.today <= (getMediationDeadline(it) ?? it.today)
@@ -48,12 +43,12 @@ export const mediationInvitationStep = defineDisputeStep({
     return (due === 'evidence' || due === 'evidence-came' || due === 'record' || due === 'agreement') && 'also'
   },
   fields: (it) => ({
-    plannedOn: boundedPlannedDateField(earliestNextStepDate(it), getMediationDeadline(it)),
+    plannedOn: boundedPlannedDateField(null, getMediationDeadline(it)),
     beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, timeOfDaySchema),
     venue: field.text(240),
     letter: counterLetterNumberField,
     secondLetter: secondLetterNumberField,
-    invitedOn: optionalBoundedActionDateField(earliestNextStepDate(it), it.today),
+    invitedOn: optionalBoundedActionDateField(null, it.today),
     signer: optionalSignerField,
   }),
   letter: {template: disputeTemplates.invitation.name, day: 'invitedOn'},
@@ -62,10 +57,7 @@ export const mediationInvitationStep = defineDisputeStep({
     const {plannedOn, letter, secondLetter} = findPlannedMeeting(it) ?? {}
     return {plannedOn, beginsAt, venue, letter, secondLetter}
   },
-  check: ({invitedOn, plannedOn}) =>
-    invitedOn && plannedOn && invitedOn > plannedOn
-      ? [buildFieldError('invitedOn', 'counter.notAfter', {day: plannedOn})]
-      : [],
+  check: (input, it) => listDisputeDateProblems(input, it, meetingsHeld(it).length + 1),
   async take(tx, deps, it, {signer, ...input}) {
     const dispute = requireDispute(it)
     const round = meetingsHeld(it).length + 1
@@ -87,15 +79,17 @@ const allowedResults = (it: DisputeCase) =>
 export const mediationRecordStep = defineDisputeStep({
   offered: (it) => findCentreNextDisputeStep(it) === 'record' && 'next',
   fields: (it) => ({
-    heldOn: boundedActionDateField(earliestNextStepDate(it), it.today),
+    heldOn: boundedActionDateField(null, it.today),
     present: longTextField({help: true}),
     offer: longTextField({optional: true, help: true}),
     mayRecord: field.checkbox(),
     result: field.radios(allowedResults(it), 'consumer.result'),
   }),
   suggest: (it) => ({heldOn: findPlannedMeeting(it)?.plannedOn}),
-  check: ({offer, mayRecord}) =>
-    offer && !mayRecord ? [buildFieldError('mayRecord', 'consumer.problem.mayRecord')] : [],
+  check: ({heldOn, offer, mayRecord}, it) => [
+    ...listDisputeDateProblems({heldOn}, it, meetingsHeld(it).length + 1),
+    ...(offer && !mayRecord ? [buildFieldError('mayRecord', 'consumer.problem.mayRecord')] : []),
+  ],
   async take(tx, deps, it, {mayRecord: _, ...input}) {
     const dispute = requireDispute(it)
     const meeting = orNotFound(findPlannedMeeting(it))

@@ -20,6 +20,7 @@ import {isMatterOpen} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
+import {listDisputeDateProblems} from './consumer.invariants.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
 import {
@@ -91,14 +92,16 @@ export const complaintSheetStep = defineDisputeStep({
         {value: noConsumerNotice, label: t('consumer.notices.none')},
       ],
     }),
-    noticesToldOn: optionalBoundedActionDateField(it.matter.receivedOn, it.today, {help: true}),
+    noticesToldOn: optionalBoundedActionDateField(null, it.today, {help: true}),
     mayName: hasName(it) ? field.checkbox({help: true}) : field.hidden(checkboxFlag().transform(() => false)),
   }),
   values: ({dispute}) => dispute && {...dispute, notices: readJson(dispute.notices), mayName: dispute.mayName || null},
   suggest: ({dispute, today}) =>
     !dispute || listUnsentConsumerNotices(dispute).length > 0 ? {noticesToldOn: today} : {},
-  check: ({goods, paidBy, damage, wish, evidence}, it, deps) =>
-    validateSheetTexts({goods, paidBy, damage, wish, evidence}, it, deps),
+  check: async ({goods, paidBy, damage, wish, evidence, noticesToldOn}, it, deps) => [
+    ...(await validateSheetTexts({goods, paidBy, damage, wish, evidence}, it, deps)),
+    ...listDisputeDateProblems({noticesToldOn}, it),
+  ],
   async take(tx, _deps, it, typed) {
     const hasAllNotices = consumerNotices.every((each) => typed.notices.includes(each))
     const tickedNotices = consumerNotices.filter((each) => typed.notices.includes(each))
@@ -119,14 +122,15 @@ export const evidenceRequestStep = defineDisputeStep({
     const step = findCentreNextDisputeStep(it)
     return step === 'evidence' ? 'next' : (step === 'evidence-came' || step === 'invitation') && 'also'
   },
-  fields: ({matter, today}) => ({
+  fields: ({today}) => ({
     evidenceWanted: longTextField({help: true}),
-    evidenceAskedOn: boundedActionDateField(matter.receivedOn, today),
+    evidenceAskedOn: boundedActionDateField(null, today),
     letter: counterLetterNumberField,
     signer: optionalSignerField,
   }),
   letter: {template: disputeTemplates.evidence.name, day: 'evidenceAskedOn'},
   values: ({dispute, today}) => ({evidenceWanted: dispute?.evidenceWanted, evidenceAskedOn: today}),
+  check: (input, it) => listDisputeDateProblems(input, it),
   async take(tx, deps, it, {letter, signer, ...input}) {
     await disputes.change(
       tx,

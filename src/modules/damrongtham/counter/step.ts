@@ -232,20 +232,11 @@ export const buildCorrectionAndWithdrawalPaths = (under: string) => ({
   withdraw: `${under}/mistake`,
 })
 
-type Dated = Day | null | undefined
-
-/**
- * Checks that a list of dates is in chronological order. Pass a date from the form as `[field, date]`, so that an error
- * is reported on that field. A bare date is a fixed limit for the others, and never gets an error itself.
- */
-export function validateDateOrder(chain: readonly (Dated | [field: string, day: Dated])[]): Problem[] {
-  const days = chain.map((each) => (Array.isArray(each) ? each[1] : each))
-  return chain.flatMap((each, at) => {
-    if (!Array.isArray(each) || !each[1]) return []
-    const [name, day] = each
-    const before = days.slice(0, at).findLast((other) => other && other > day)
-    const after = days.slice(at + 1).find((other) => other && other < day)
-    if (after) return buildFieldError(name, 'counter.notAfter', {day: after})
-    return before ? buildFieldError(name, 'counter.notBefore', {day: before}) : []
-  })
-}
+export const validateNotInFuture = <Name extends string>(
+  input: {[Each in Name]?: Day | null | undefined},
+  names: readonly Name[],
+  today: Day,
+): Problem[] =>
+  names
+    .filter((name) => (input[name] ?? today) > today)
+    .map((name) => buildFieldError(name, 'counter.notAfter', {day: today}))

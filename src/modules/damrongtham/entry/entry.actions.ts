@@ -10,11 +10,12 @@ import {buildFieldError} from '#web/fields'
 import {barMentionedPeople, barPeopleFromMatter} from '../concern/concern.actions.ts'
 import {parsePeopleConcernedForm} from '../concern/concern.form.ts'
 import {listMatterAccessExclusions} from '../concern/concern.store.ts'
-import {listReferralsByOriginalMatter} from '../link/link.store.ts'
+import {followCorrectedMatterText} from '../link/letter-text.actions.ts'
 import {syncReferralsAfterReceiptCorrection} from '../link/sync.ts'
 import {listMattersByNumber} from '../list/list.store.ts'
 import {parseMatterNumber} from '../list/list.ts'
 import {addMatterNote, buildMatterSearchText, createMatter} from '../matter/matter.actions.ts'
+import {listMatterDateProblems} from '../matter/matter.invariants.ts'
 import {isMatterNumberTaken, matters, nextMatterNumber} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -135,22 +136,6 @@ export async function registerNewMatter(
 }
 
 /**
- * Validates a changed receipt date, which must not be later than the matter's first notification, referrals or closing.
- */
-async function validateChangedReceiptDate(
-  db: Reader,
-  {id, toldOn, closedOn}: MatterTable,
-  day: string | null | undefined,
-) {
-  if (day === null) return [buildFieldError('receivedOn', 'form.required')]
-  if (day === undefined) return []
-  const sentOn = (await listReferralsByOriginalMatter(db, id)).map((link) => link.sentOn)
-  return [toldOn, closedOn, ...sentOn].some((done) => done && done < day)
-    ? [buildFieldError('receivedOn', 'desk.problem.afterDone')]
-    : []
-}
-
-/**
  * Determines and validates the number of a corrected matter. Numbers run per fiscal year, so a matter that moves to
  * another year gets that year's next number, unless a number was entered.
  */
@@ -187,7 +172,12 @@ export async function validateMatterCorrection(
   const wrongDay =
     day === matter.receivedOn
       ? []
-      : [...validateReceiptDate(day, today), ...(await validateChangedReceiptDate(db, matter, day))]
+      : day === null
+        ? [buildFieldError('receivedOn', 'form.required')]
+        : [
+            ...validateReceiptDate(day, today),
+            ...(day ? await listMatterDateProblems({db, today}, matter.id, {receivedOn: day}) : []),
+          ]
   const receivedOn = day && wrongDay.length === 0 ? day : matter.receivedOn
   const {numbering, problems: wrongNumber} = await resolveCorrectedNumber(db, matter, receivedOn, input)
   return {aboutId, receivedOn, numbering, problems: [...wrongDay.slice(0, 1), ...problems, ...wrongNumber]}
@@ -199,7 +189,7 @@ export async function validateMatterCorrection(
  */
 export async function correctMatter(
   tx: Tx,
-  keys: Keys,
+  deps: Deps,
   {id, unitId}: MatterTable,
   input: MatterCorrectionInput,
   version: number,
@@ -221,9 +211,10 @@ export async function correctMatter(
   )
   await backdateMatterClassification(tx, id)
   await syncReferralsAfterReceiptCorrection(tx, matter, receivedOn, hasChangedFields(matter, numbering))
+  await followCorrectedMatterText(tx, deps, matter, changes)
   await barMentionedPeople(tx, matter, `${changes.title}\n${changes.what}`, `${matter.title}\n${matter.what}`)
   if (aboutId && aboutId !== matter.aboutId)
     await barPeopleFromMatter(tx, matter, await listMatterAccessExclusions(tx.db, aboutId))
   if (changes.what !== matter.what)
-    await addMatterNote(tx, keys, matter, {kind: 'note', words: `รายละเอียดก่อนแก้ไข:\n${matter.what}`})
+    await addMatterNote(tx, deps, matter, {kind: 'note', words: `รายละเอียดก่อนแก้ไข:\n${matter.what}`})
 }

@@ -16,6 +16,7 @@ import {
 import {buildFieldError} from '#web/fields'
 import {buildCorrectionFormLabels, createMatterFormGroup} from '../desk/matter-form.ts'
 import {requireMatter} from '../matter/load.ts'
+import {listMatterDateProblems} from '../matter/matter.invariants.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {isMatterOpen, matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterSection} from '../matter/section.ts'
@@ -33,6 +34,9 @@ import {
 import {listSiteVisits} from './visit.store.ts'
 import {type VisitTable, visitPath, visitSubject} from './visit.ts'
 
+/** `entry` is the visit that is being corrected. */
+type VisitedMatter = MatterTable & {entry?: VisitTable}
+
 export function visitRoutes(router: Routes, deps: Deps): void {
   const form = createMatterFormGroup(router, deps, 'siteVisit')
   const load = createChildEntryLoader(deps, (ctx) => requireMatter(ctx, deps, 'edit'), listSiteVisits, 'visit')
@@ -43,8 +47,8 @@ export function visitRoutes(router: Routes, deps: Deps): void {
       const page = await shown.page()
       return {...page, rest: page.form.list.slice(page.form.list.findIndex(({name}) => name === 'coordinates') + 1)}
     },
-    check: async (input: Partial<VisitInput>, matter: MatterTable) => [
-      ...validateVisitDate(input, matter.receivedOn, deps.clock.today()),
+    check: async (input: Partial<VisitInput>, matter: VisitedMatter) => [
+      ...(await validateVisitDate(deps, matter, input.visitedOn)),
       ...(await validateInternalTexts(deps.db, deps.keys, matter, {found: input.found, visitors: input.visitors})),
       ...(await validatePictures(deps, input)),
     ],
@@ -97,11 +101,11 @@ async function loadVisitWithFiles(ctx: Ctx, deps: Deps, matterId: string) {
   }
 }
 
-/** Validates that the visit date is between the matter's receipt date and today. */
-function validateVisitDate({visitedOn}: Partial<VisitInput>, receivedOn: Day, today: Day) {
-  const day = visitedOn ?? today
-  if (day > today) return [buildFieldError('visitedOn', 'siteVisit.problem.future')]
-  return day < receivedOn ? [buildFieldError('visitedOn', 'siteVisit.problem.early', {receivedOn})] : []
+async function validateVisitDate({db, clock}: Deps, {id, entry}: VisitedMatter, visitedOn: Day | undefined) {
+  const today = clock.today()
+  if (!visitedOn) return []
+  if (visitedOn > today) return [buildFieldError('visitedOn', 'siteVisit.problem.future')]
+  return listMatterDateProblems({db, today}, id, {visits: [{id: entry?.id ?? '', visitedOn}]})
 }
 
 type LoadedVisit = {visit: VisitTable; nth: number; files: FileView[]}

@@ -25,13 +25,7 @@ import {
 import {referralLetterTemplate} from './letter.paper.ts'
 import {listRecipientAgencies, resolveReferralRecipient} from './letter.ts'
 import type {ReferralEntryCorrectionInput, ReferralEntryInput} from './link.fields.ts'
-import {
-  listMatterReferrals,
-  listReferralEntries,
-  loadReferralOriginalMatter,
-  referralEntity,
-  referralEntries,
-} from './link.store.ts'
+import {listReferralEntries, loadReferralOriginalMatter, referralEntity, referralEntries} from './link.store.ts'
 import {isActiveReferral, isImportedReferral, isSameRecipient, referralEntrySubject, referralSubject} from './link.ts'
 import {addReferralEntry, lockReferral, recallReferralApprovalRequest, refreshMatterState} from './lock.ts'
 import {buildSentReferralColumns, deriveReferralChanges, deriveReferralProgress} from './progress.ts'
@@ -59,7 +53,7 @@ export async function recordReferralEntry(
       ? resolveReferralRecipient(await listRecipientAgencies(tx.db, link.unitId, tx.today), input)
       : null
   const problems = [
-    ...validateReferralEntry(name, link, input, tx.today),
+    ...validateReferralEntry(name, {...link, entries: await listReferralEntries(tx.db, [id])}, input, tx.today),
     ...(right?.problems ?? []),
     ...(await validateTextForAgency(tx, deps, matter, name, input.words)),
   ]
@@ -136,10 +130,7 @@ async function removeEntry(tx: Tx, deps: Deps, {link, matter}: LockedLink, entry
   await referralEntries.remove(tx, entry, 'entry-withdrawn', {unitId: link.unitId, ...(reason && {reason})})
 }
 
-/**
- * Recalculates a referral's state and dates from its entries after a correction or withdrawal.
- * @throws Refusal conflict if this would create a second open referral to the same recipient
- */
+/** Recalculates a referral's state and dates from its entries after a correction or withdrawal. */
 export async function recomputeReferral(tx: Tx, deps: Deps, id: string, reason?: string): Promise<void> {
   const {link, matter} = await lockReferral(tx, id)
   const clock = await loadReferralDeadlines(deps, tx.db)
@@ -154,13 +145,6 @@ export async function recomputeReferral(tx: Tx, deps: Deps, id: string, reason?:
   for (const entry of lapsed) await removeEntry(tx, deps, {link, matter}, entry, reason)
   if (link.state === 'passed-on' && course.state === 'not-ours') course.state = 'passed-on'
   const isRevived = isActiveReferral(course) && !isActiveReferral(link) && isMatterOpen(matter)
-  if (
-    isRevived &&
-    (await listMatterReferrals(tx.db, matter.id)).some(
-      (other) => isActiveReferral(other) && isSameRecipient(other, link),
-    )
-  )
-    throw conflict('centreCorrection.problem.twice')
   await referralEntity.change(tx, link, {...course, ...(isRevived && {past: 0})}, 'recomputed')
   if (isActiveReferral(course) && !isMatterOpen(matter))
     await addReferralEntry(tx, await referralEntity.locked(tx, id, null), {kind: 'matter-ended'}, {state: 'ended'})
@@ -217,7 +201,7 @@ export const referralEntryCorrection = referralEntries.correction({
 
 /**
  * Follows the corrected date of a referral letter that was signed on paper, and recalculates its deadlines.
- * @throws Refusal forbidden; invalid at `doneOn`
+ * @throws Refusal forbidden
  */
 export async function correctReferralSignatureDate(
   tx: Tx,
@@ -227,10 +211,6 @@ export async function correctReferralSignatureDate(
 ) {
   const {link} = await lockReferral(tx, id)
   tx.require('edit', referralSubject, link)
-  const earlier = (await listReferralEntries(tx.db, [id])).findLast(
-    ({kind, onDay}) => isReferralEntryTypeName(kind) && referralEntryTypes[kind].by === 'answer' && onDay < on,
-  )
-  if (earlier) throw invalidField('doneOn', 'link.problem.afterNews', {day: earlier.onDay})
   await referralEntity.change(tx, link, {sentOn: on}, 'letter-corrected', {reason})
   await recomputeReferral(tx, deps, id, reason)
   await archiveIssuedDocument(tx, deps, referralLetterTemplate, id, {on, reason, isSamePaper: true})

@@ -3,8 +3,10 @@
 import {type Ability, can} from '#core'
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
+import {buildFieldError} from '#web/fields'
 import type {MatterTable} from '../matter/tables.ts'
 import type {ReferralEntryInput} from './link.fields.ts'
+import {listReferralEntryDateProblems} from './link.invariants.ts'
 import {
   canDisclosePetitionerName,
   disclosesInformant,
@@ -94,19 +96,20 @@ export function getReferralEntryPermissions(
   return {correct: isOwn, withdraw: isOwn}
 }
 
+/** Validates a new entry against the referral's stored `entries`, which are ordered newest first. */
 export function validateReferralEntry(
   name: ReferralEntryTypeName,
-  link: ReferralTable,
-  {onDay, dueOn, words: text}: ReferralEntryInput,
+  {sentOn, entries}: {sentOn: Day | null; entries: readonly ReferralEntryTable[]},
+  {onDay: typed, dueOn, words: text}: ReferralEntryInput,
   today: Day,
 ): Problem[] {
-  const answeredOn = name === 'accepted' || name === 'more' ? link.reportedOn : null
-  const earliest = answeredOn ?? (name === 'reminded' ? null : link.receivedOn) ?? link.sentOn ?? today
-  const found: [string, boolean, string, Day?][] = [
-    ['words', referralEntryTypes[name].words === 'required' && text === null, 'form.required'],
-    ['onDay', onDay !== null && onDay > today, 'link.problem.notYet'],
-    ['onDay', onDay !== null && onDay < earliest, 'link.problem.tooEarly', earliest],
-    ['dueOn', dueOn !== null && dueOn <= (onDay ?? today), 'link.problem.passed'],
+  const onDay = typed ?? today
+  return [
+    ...(referralEntryTypes[name].words === 'required' && text === null
+      ? [buildFieldError('words', 'form.required')]
+      : []),
+    ...(onDay > today ? [buildFieldError('onDay', 'link.problem.notYet')] : []),
+    ...(!sentOn && onDay < today ? [buildFieldError('onDay', 'link.problem.tooEarly', {day: today})] : []),
+    ...listReferralEntryDateProblems(today, {sentOn, entries}, {id: '', kind: name, onDay, dueOn}),
   ]
-  return found.flatMap(([field, is, key, day]) => (is ? [{field, message: {key, ...(day && {values: {day}})}}] : []))
 }

@@ -11,7 +11,7 @@ import {loadReferralDeadlines} from './clock.ts'
 import {describeReferralCorrectionEffects} from './consequences.ts'
 import {recomputeReferral} from './entry.actions.ts'
 import {isExemptFromGovernorOrders, loadAgencyHeadTitle} from './letter.ts'
-import {listReferralEntries, referralById, referralEntity} from './link.store.ts'
+import {referralById, referralEntity} from './link.store.ts'
 import {referralSubject} from './link.ts'
 import {addReferralEntry, lockReferral, refreshMatterState} from './lock.ts'
 import {buildSentReferralColumns} from './progress.ts'
@@ -70,9 +70,6 @@ export const referralSentOnPaperHandler: SignatureHandler = {
   },
   async correct(tx, {subjectId}, {doneOn, paperNumber}, deps) {
     const {link} = await lockReferral(tx, subjectId)
-    const [day] = (await listReferralEntries(tx.db, [link.id])).map(({onDay}) => onDay).sort()
-    if (doneOn < link.readyOn) throw invalidField('doneOn', 'counter.notBefore', {day: link.readyOn})
-    if (day && doneOn > day) throw invalidField('doneOn', 'counter.notAfter', {day})
     if (paperNumber === null) throw invalidField('paperNumber', 'form.required')
     await referralEntity.change(tx, link, {sentOn: doneOn, letter: paperNumber}, 'letter-corrected')
     await recomputeReferral(tx, deps, link.id)

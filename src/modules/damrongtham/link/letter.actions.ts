@@ -1,5 +1,5 @@
 import {assertVersionUnchanged, type Deps, type Reader, type Tx} from '#core'
-import {conflict, invalid, type Keys, type Problem, pluckIds, Refusal} from '#lib'
+import {conflict, invalid, type Keys, newId, type Problem, pluckIds, Refusal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {invalidateAllAbilities} from '#services/accounts'
 import {type ApprovalResult, submitForApproval, withdrawRequest} from '#services/approvals'
@@ -21,17 +21,21 @@ import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {listMatterFiles} from '../redaction/redaction.actions.ts'
 import {loadReferralDeadlines} from './clock.ts'
+import {referralLetterTexts, toStartingDraft} from './letter.texts.ts'
 import {
   isExemptFromGovernorOrders,
   listRecipientAgencies,
   loadAgencyHeadTitle,
   resolveReferralRecipient,
 } from './letter.ts'
+import {type AnsweredLetterInput, saveLetterTexts} from './letter-text.actions.ts'
 import type {ReferralLetterInput} from './link.fields.ts'
+import {oneReferralPerRecipient} from './link.invariants.ts'
 import {listMatterReferrals, loadReferralOriginalMatter, nextReferralNumber, referralEntity} from './link.store.ts'
 import {
   canDisclosePetitionerName,
   canReferMatter,
+  findLastWrittenLetter,
   isActiveReferral,
   isDraftReferral,
   isSameRecipient,
@@ -75,7 +79,8 @@ export async function validateReferralLetter(
     ({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency',
   )
   const {title, what, spot, enclosures, namesake = false} = input
-  const isTwice = body !== null && others.some((other) => isActiveReferral(other) && isSameRecipient(other, body))
+  const referrals = others.filter(isActiveReferral)
+  const twice = body ? oneReferralPerRecipient.listProblems(today, {referrals: [...referrals, body]}, {referrals}) : []
   const {concernsHeadOf} = await resolveMatterSigner(db, origin.id, today)
   if (concernsHeadOf(body?.agencyId ?? null))
     problems.push({field: 'agencyId', message: {key: 'concern.problem.toHim'}})
@@ -83,7 +88,7 @@ export async function validateReferralLetter(
   problems.push(
     ...wrongFiles,
     ...(body === null && input.agencyId === null ? wrong('agencyId', 'nobody') : []),
-    ...(isTwice ? wrong(input.agencyId === null ? 'outside' : 'agencyId', 'twice') : []),
+    ...twice.slice(0, 1).map((problem) => ({...problem, field: input.agencyId === null ? 'outside' : 'agencyId'})),
     ...validateNoPetitionerNamed({title, what, spot, enclosures}, people, namesake),
     ...(input.needed !== null && !canDisclosePetitionerName(origin) ? wrong('needed', 'secret') : []),
   )
@@ -168,6 +173,7 @@ async function refreshAfterDraft(tx: Tx, {matterId}: ReferralTable): Promise<voi
 export async function resubmitReferralLetter(tx: Tx, deps: Deps, id: string): Promise<string> {
   const {link} = await lockReferral(tx, id)
   tx.require('edit', referralSubject, link)
+  await referralLetterTexts.requireReviewed(tx, deps, link)
   await referralEntity.change(tx, link, {state: 'proposed'}, 'proposed')
   return requestSignature(tx, deps, link)
 }
@@ -193,7 +199,25 @@ async function requestSignature(tx: Tx, deps: Deps, link: ReferralTable, propose
   return id
 }
 
-const newLinkDefaults = {past: 0, hidden: 0, reminders: 0}
+type NewReferral = Pick<ReferralTable, 'unitId' | 'matterId' | 'originId' | 'readyOn'>
+
+/** Adds a referral whose form began with the text of the `earlier` letter, and submits it or saves it as a draft. */
+async function addReferral(
+  tx: Tx,
+  deps: Deps,
+  context: LetterContext & {earlier: ReferralTable | undefined},
+  place: NewReferral,
+  typed: AnsweredLetterInput,
+): Promise<string> {
+  const id = newId()
+  const input = await saveLetterTexts(tx, deps, toStartingDraft(context.origin, context.earlier), id, typed)
+  const {copies, ...letter} = await buildLetterColumns(tx, deps, context, input)
+  const row = {...letter, ...place, past: 0, hidden: 0, reminders: 0}
+  tx.require('edit', referralSubject, row)
+  const {payload} = await referralEntity.insert(tx, row, id)
+  referralEntity.tell(tx, {id, unitId: row.unitId}, input.asDraft ? 'added' : 'proposed', payload)
+  return submitOrSaveDraft(tx, deps, id, input, copies)
+}
 
 /**
  * Creates a referral letter and submits it for signature, or saves it as a draft.
@@ -203,12 +227,11 @@ export async function proposeReferralLetter(
   tx: Tx,
   deps: Deps,
   matterId: string,
-  input: ReferralLetterInput,
+  input: AnsweredLetterInput,
 ): Promise<string> {
   const origin = await matters.lockForUpdate(tx, matterId, 'edit', null)
   if (!canReferMatter(origin)) throw conflict('link.problem.notSendable')
   const others = await listMatterReferrals(tx.db, matterId)
-  const {copies, ...letter} = await buildLetterColumns(tx, deps, {origin, others}, input)
   const isFirst = others.every(({sentOn}) => sentOn === null)
   const place = {
     unitId: origin.unitId,
@@ -216,18 +239,7 @@ export async function proposeReferralLetter(
     originId: matterId,
     readyOn: isFirst ? origin.receivedOn : (input.proposedOn ?? tx.today),
   }
-  return submitOrSaveDraft(
-    tx,
-    deps,
-    await referralEntity.add(
-      tx,
-      'edit',
-      {...letter, ...place, ...newLinkDefaults},
-      input.asDraft ? 'added' : 'proposed',
-    ),
-    input,
-    copies,
-  )
+  return addReferral(tx, deps, {origin, others, earlier: findLastWrittenLetter(others)}, place, input)
 }
 
 async function lockForChange(tx: Tx, id: string, version: number, when: (link: ReferralTable) => boolean) {
@@ -245,9 +257,10 @@ export async function correctReferralLetter(
   deps: Deps,
   id: string,
   version: number,
-  input: ReferralLetterInput,
+  typed: AnsweredLetterInput,
 ) {
   const {link, ...place} = await lockForChange(tx, id, version, isDraftReferral)
+  const input = await saveLetterTexts(tx, deps, link, id, typed)
   const {copies, ...letter} = await buildLetterColumns(tx, deps, place, input, link)
   if (link.state === 'proposed') await withdrawRequest(tx, referralSubject, id)
   await referralEntity.change(tx, link, letter, 'corrected')
@@ -263,25 +276,13 @@ export async function forwardReturnedReferral(
   deps: Deps,
   id: string,
   version: number,
-  input: ReferralLetterInput,
+  input: AnsweredLetterInput,
 ): Promise<string> {
   const {link, origin, others} = await lockForChange(tx, id, version, ({state}) => state === 'not-ours')
-  const {copies, ...letter} = await buildLetterColumns(tx, deps, {origin, others: [...others, link]}, input)
   await referralEntity.change(tx, link, {state: 'passed-on'}, 'passed-on')
   const {unitId, matterId, originId, lastNewsOn} = link
   const place = {unitId, matterId, originId, readyOn: lastNewsOn ?? tx.today}
-  return submitOrSaveDraft(
-    tx,
-    deps,
-    await referralEntity.add(
-      tx,
-      'edit',
-      {...letter, ...place, ...newLinkDefaults},
-      input.asDraft ? 'added' : 'proposed',
-    ),
-    input,
-    copies,
-  )
+  return addReferral(tx, deps, {origin, others: [...others, link], earlier: link}, place, input)
 }
 
 /**

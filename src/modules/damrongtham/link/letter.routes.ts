@@ -3,10 +3,10 @@
 
 import {can, type Deps, type Translate} from '#core'
 import {formatFileSize, readFileName} from '#services/files'
+import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
 import {type Ctx, formGroup, type Routes} from '#web'
 import {hasFormFieldParseFailure} from '../desk/matter-form.ts'
 import {requireMatter} from '../matter/load.ts'
-import {formatMatterLocation} from '../matter/matter.page.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {
@@ -17,14 +17,15 @@ import {
   proposeReferralLetter,
   validateReferralLetter,
 } from './letter.actions.ts'
+import {referralLetterTexts, toStartingDraft} from './letter.texts.ts'
 import {listRecipientAgencies} from './letter.ts'
 import {agencyOptions, type ReferralLetterInput, referralLetterFields} from './link.fields.ts'
 import {listMatterReferrals, listReferralEntries, loadReferralOriginalMatter} from './link.store.ts'
 import {
   canDisclosePetitionerName,
   canReferMatter,
+  findLastWrittenLetter,
   isDraftReferral,
-  isImportedReferral,
   newReferralPath,
   parseEnclosedFileIds,
   referralPath,
@@ -34,8 +35,11 @@ import {referralCrumbs, requireReferralFromUrl} from './load.ts'
 import {resolveMatterSigner} from './signer.ts'
 import type {ReferralEntryTable, ReferralTable} from './tables.ts'
 
-/** The records that the letter form works on. `link` is the referral being corrected or forwarded. */
-type LetterFormContext = {origin: MatterTable; link?: ReferralTable}
+/**
+ * The records that the letter form works on. `link` is the referral being corrected or forwarded, and `last` is the letter
+ * that a new one starts with.
+ */
+type LetterFormContext = {origin: MatterTable; link?: ReferralTable; last?: ReferralTable | undefined}
 
 export function referralLetterRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
@@ -46,7 +50,10 @@ export function referralLetterRoutes(router: Routes, deps: Deps): void {
     above: ({origin, link}, t) => (link ? referralCrumbs(link, t) : matterCrumbs(origin, t)),
     back,
   })
-  const ofMatter = async (ctx: Ctx) => ({origin: await requireMatter(ctx, deps, 'edit')})
+  async function ofMatter(ctx: Ctx) {
+    const origin = await requireMatter(ctx, deps, 'edit')
+    return {origin, last: findLastWrittenLetter(await listMatterReferrals(db, origin.id))}
+  }
   async function ofLink(ctx: Ctx) {
     const link = await requireReferralFromUrl(ctx, deps, 'edit')
     return {link, origin: await loadReferralOriginalMatter(db, link)}
@@ -69,6 +76,9 @@ export function referralLetterRoutes(router: Routes, deps: Deps): void {
       return isPossible ? null : {location: back(occasion), flash: {key: 'link.problem.notNow'}}
     },
     fields: referralLetterFields,
+    proposes: createFormProposals<ReferralTable, LetterFormContext>(deps, referralLetterTexts, {
+      rowOf: ({origin, link, last}) => toStartingDraft(origin, link ?? last),
+    }),
     async widgets({origin}: LetterFormContext, _: Translate, {method, state}: Ctx) {
       const options = agencyOptions(await listRecipientAgencies(db, origin.unitId, clock.today()))
       const isHead = can(state.caller.ability, 'settle', referralSubject, {unitId: origin.unitId, hidden: 0})
@@ -112,35 +122,31 @@ export function referralLetterRoutes(router: Routes, deps: Deps): void {
   form('new', {
     ...shared('new'),
     load: ofMatter,
-    async values({origin}) {
-      // A letter to a further agency is prefilled with the text of the previous letter.
-      const last = (await listMatterReferrals(db, origin.id)).findLast((link) => !isImportedReferral(link))
-      return last
-        ? letterTextValues(last)
-        : {title: origin.title, what: origin.what, spot: formatMatterLocation(origin), soFar: 'not-yet'}
-    },
-    run: (tx, {origin}, letter) => proposeReferralLetter(tx, deps, origin.id, letter),
+    values: ({last}) => (last ? letterValues(last) : {soFar: 'not-yet'}),
+    run: (tx, {origin}, letter, {ctx}) => proposeReferralLetter(tx, deps, origin.id, withAnswers(letter, ctx)),
     created: true,
   })
   form('correct', {
     ...shared('correct'),
     load: ofLink,
     values: ({link}) => ({
-      ...letterTextValues(link),
+      ...letterValues(link),
       ...recipientValues(link),
       addressee: link.addressee,
       asked: link.asked > link.exempt,
     }),
-    run: (tx, {link}, letter, {version}) => correctReferralLetter(tx, deps, link.id, version, letter),
+    run: (tx, {link}, letter, {version, ctx}) =>
+      correctReferralLetter(tx, deps, link.id, version, withAnswers(letter, ctx)),
   })
   form('on', {
     ...shared('on'),
     load: ofLink,
     async values({link}) {
       const returned = (await listReferralEntries(db, [link.id])).find(({kind}) => kind === 'not-ours')
-      return {...letterTextValues(link), ...(returned && recipientValues(returned))}
+      return {...letterValues(link), ...(returned && recipientValues(returned))}
     },
-    run: (tx, {link}, letter, {version}) => forwardReturnedReferral(tx, deps, link.id, version, letter),
+    run: (tx, {link}, letter, {version, ctx}) =>
+      forwardReturnedReferral(tx, deps, link.id, version, withAnswers(letter, ctx)),
     created: true,
   })
 }
@@ -148,9 +154,11 @@ export function referralLetterRoutes(router: Routes, deps: Deps): void {
 const informantDisclosure = (origin: MatterTable) =>
   !canDisclosePetitionerName(origin) ? 'never' : origin.mayShare === 1 ? 'agreed' : 'blank'
 
-function letterTextValues(link: ReferralTable) {
-  const {title, what, spot, soFar, enclosures} = link
-  return {title, what, spot, soFar, enclosures, fileIds: parseEnclosedFileIds(link).map(([originalId]) => originalId)}
+const withAnswers = (letter: ReferralLetterInput, ctx: Ctx) => ({...letter, answers: readProposalAnswers(ctx)})
+
+function letterValues(link: ReferralTable) {
+  const {soFar, enclosures} = link
+  return {soFar, enclosures, fileIds: parseEnclosedFileIds(link).map(([originalId]) => originalId)}
 }
 
 const recipientValues = ({agencyId, agencyName}: Pick<ReferralEntryTable, 'agencyId' | 'agencyName'>) =>

@@ -3,6 +3,7 @@
 import {submissionDateField} from '#services/approvals'
 import {correctionReason, field, type Input} from '#web'
 import {idCheckboxesField} from '../desk/matter-form.ts'
+import {maxLetterSpotLength} from './letter.texts.ts'
 
 const recipientFields = {
   agencyId: field.reference({optional: true}),
@@ -17,7 +18,7 @@ export const referralLetterFields = {
   addressee: field.text(240, {help: 'link.form.addresseeHelp', optional: true}),
   asked: field.checkbox({help: 'link.form.askedHelp'}),
   title: field.text(240),
-  spot: field.text(500, {optional: true}),
+  spot: field.text(maxLetterSpotLength, {optional: true}),
   what: field.textarea(20_000, {help: 'link.form.whatHelp', rows: 8}),
   enclosures: field.text(500, {help: 'link.form.enclosuresHelp', optional: true}),
   fileIds: idCheckboxesField('link.field.enclosedFiles'),

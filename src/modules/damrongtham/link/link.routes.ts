@@ -48,6 +48,7 @@ import {referralReminderTemplate} from './letter.paper.ts'
 import {referralLetterRoutes} from './letter.routes.ts'
 import {listRecipientAgencies} from './letter.ts'
 import {agencyOptions, referralEntryCorrectionFields, referralEntryFields} from './link.fields.ts'
+import {listReferralEntryDateProblems} from './link.invariants.ts'
 import {
   buildReferralDateDetails,
   buildReferralEntryItem,
@@ -114,17 +115,14 @@ function correctionRoutes(router: Routes, deps: Deps): void {
     ...shared('correct'),
     ...correctionForm(deps, referralEntryCorrection),
     fields: referralEntryCorrectionFields,
-    adapt({entry, all, act, sentOn, reportedOn}) {
+    adapt({entry, act}) {
       const today = deps.clock.today()
-      const receivedOn = all.find(({kind}) => kind === 'receipt')?.onDay ?? sentOn
       // When an agency records its own actions on a referral, it types only the date on which it received the referral.
       // Mukda dates its other entries automatically, so those dates cannot be corrected.
-      const isCheck = entry.kind === 'accepted' || entry.kind === 'more'
-      const ownDay = act?.isDated ? optionalBoundedActionDateField((isCheck && reportedOn) || sentOn, today) : null
-      const paperDay = entry.onPaper ? boundedActionDateField(receivedOn, today) : ownDay
+      const ownDay = act?.isDated ? optionalBoundedActionDateField(null, today) : null
       return {
-        onDay: entry.kind === 'receipt' ? boundedActionDateField(sentOn, reportedOn ?? today) : paperDay,
-        dueOn: entry.kind === 'more' ? boundedPlannedDateField(entry.onDay, null) : null,
+        onDay: entry.onPaper || entry.kind === 'receipt' ? boundedActionDateField(null, today) : ownDay,
+        dueOn: entry.kind === 'more' ? boundedPlannedDateField(null, null) : null,
         ...(!entry.onPaper && {letter: null}),
         ...(act?.words !== 'optional' && {words: act?.words ? field.textarea(8000) : null}),
       }
@@ -134,7 +132,13 @@ function correctionRoutes(router: Routes, deps: Deps): void {
       files: act?.by === 'answer' ? {} : null,
       ...buildPictureRemovalOptions(await listFileViews(deps, referralEntrySubject, entry.id, t)),
     }),
-    check: (input, link) => (link.act?.by === 'edit' ? [] : validatePictures(deps, input)),
+    async check(input, {sentOn, all, entry, act}) {
+      const corrected = {...entry, onDay: input.onDay ?? entry.onDay, dueOn: input.dueOn ?? entry.dueOn}
+      return [
+        ...listReferralEntryDateProblems(deps.clock.today(), {sentOn, entries: all}, corrected),
+        ...(act?.by === 'edit' ? [] : await validatePictures(deps, input)),
+      ]
+    },
   })
 }
 

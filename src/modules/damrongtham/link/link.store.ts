@@ -5,7 +5,9 @@ import {
   entity,
   type Reader,
   type RecordKind,
+  readInBatches,
   rowById,
+  type TouchedRecords,
   visible,
   withEvents,
 } from '#core'
@@ -14,6 +16,7 @@ import {approvalSubmitterPermissions} from '#services/approvals'
 import type {Day} from '#thai'
 import {openMatterStates} from '../matter/matter.ts'
 import {
+  isActiveReferral,
   referralDocumentType,
   referralEnclosureSubject,
   referralEntrySubject,
@@ -130,6 +133,46 @@ export const referralById = (db: Reader, id: string) => rowById(db, 'link', id)
 
 export const loadReferralOriginalMatter = (db: Reader, {originId}: Pick<ReferralTable, 'originId'>) =>
   db.selectFrom('matter').selectAll().where('id', '=', originId).executeTakeFirstOrThrow()
+
+export const mattersOfChangedReferrals: TouchedRecords = {
+  hears: [referralSubject],
+  async ids(db, events) {
+    const links = await readInBatches(new Set(events.map(({subjectId}) => subjectId)), (ids) =>
+      db.selectFrom('link').select(['matterId', 'originId']).where('id', 'in', ids),
+    )
+    return links.flatMap(({matterId, originId}) => [matterId, originId])
+  },
+}
+
+export async function loadReferralsWithEntries(db: Reader, ids: string[]) {
+  const links = await db.selectFrom('link').select(['id', 'sentOn']).where('id', 'in', ids).execute()
+  const entries = Map.groupBy(await listReferralEntries(db, ids), ({linkId}) => linkId)
+  return links.map((link) => ({...link, entries: entries.get(link.id) ?? []}))
+}
+
+/** Loads each matter's active referrals, except those that a merger of agencies has moved to their recipient. */
+export async function loadActiveReferralsByMatter(db: Reader, matterIds: string[]) {
+  const links = await db
+    .selectFrom('link')
+    .select(['id', 'matterId', 'agencyId', 'agencyName', 'state'])
+    .where('matterId', 'in', matterIds)
+    .where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('linkEntry').select('linkEntry.id').whereRef('linkId', '=', 'link.id').where('kind', '=', 'moved'),
+        ),
+      ),
+    )
+    .orderBy('id')
+    .execute()
+  const byMatter = Map.groupBy(links.filter(isActiveReferral), ({matterId}) => matterId)
+  return [...byMatter].map(([id, referrals]) => ({id, referrals}))
+}
+
+export const listActiveReferralsWrittenFor = async (db: Reader, originIds: Iterable<string>) =>
+  (await readInBatches(originIds, (ids) => db.selectFrom('link').selectAll().where('originId', 'in', ids))).filter(
+    isActiveReferral,
+  )
 
 export const listMatterReferrals = (db: Reader, matterId: string) =>
   db.selectFrom('link').selectAll().where('matterId', '=', matterId).orderBy('id').execute()

@@ -34,6 +34,11 @@ export const isReferralSentOrAnswered = ({state}: Pick<ReferralTable, 'state'>):
 /** Whether the referral was sent on paper before the office started using Mukda, and was imported with its matter. */
 export const isImportedReferral = ({sentOn, signatureId}: ReferralTable): boolean =>
   sentOn !== null && signatureId === null
+
+/** Finds the letter whose text a letter to a further agency starts with. `links` are ordered oldest first. */
+export const findLastWrittenLetter = (links: readonly ReferralTable[]) =>
+  links.findLast((link) => !isImportedReferral(link))
+
 export const isReferralOverdue = ({state, dueOn}: Pick<ReferralTable, 'state' | 'dueOn'>, today: Day): boolean =>
   state === 'sent' && dueOn !== null && dueOn < today
 

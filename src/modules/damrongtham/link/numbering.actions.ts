@@ -10,11 +10,10 @@ import {
   loadLastEditionModel,
 } from '#services/documents'
 import {formatDay} from '#thai'
-import {assertSignatureDateInRange, type LetterNumberAndDate, letterNumberingReason} from '../letters/numbering.ts'
+import {assertNotSignedBefore, type LetterNumberAndDate, letterNumberingReason} from '../letters/numbering.ts'
 import {recomputeReferral} from './entry.actions.ts'
-import {isReferralEntryTypeName, referralEntryTypes} from './entry.ts'
 import {referralLetterTemplate, referralReminderTemplate} from './letter.paper.ts'
-import {listReferralEntries, referralEntity, referralEntries, referralEntryById} from './link.store.ts'
+import {referralEntity, referralEntries, referralEntryById} from './link.store.ts'
 import {referralSubject} from './link.ts'
 import {lockReferral} from './lock.ts'
 
@@ -47,7 +46,7 @@ async function archiveNumbered(
 
 /**
  * Sets a referral letter's number and date, and recalculates its deadlines.
- * @throws Refusal invalid if the date is before the signature, or after a reply or reminder
+ * @throws Refusal invalid if the date is before the signature
  */
 export async function renumberReferralLetter(
   tx: Tx,
@@ -60,13 +59,7 @@ export async function renumberReferralLetter(
   const changes = {letter: numbered.letter, sentOn: numbered.signedOn}
   if (!hasChangedFields(link, changes)) return
   const [request] = await listRecordDecisions(tx.db, referralSubject, id)
-  const [firstFollowedOn] = (await listReferralEntries(tx.db, [id]))
-    .filter(
-      ({kind}) => kind === 'reminder' || (isReferralEntryTypeName(kind) && referralEntryTypes[kind].by === 'answer'),
-    )
-    .map(({onDay}) => onDay)
-    .sort()
-  assertSignatureDateInRange(request?.closedOn ?? link.sentOn, changes.sentOn, firstFollowedOn)
+  assertNotSignedBefore(request?.closedOn ?? link.sentOn, changes.sentOn)
   await referralEntity.change(tx, link, changes, 'corrected', {reason: letterNumberingReason})
   if (changes.sentOn !== link.sentOn) await recomputeReferral(tx, deps, id, letterNumberingReason)
   await archiveNumbered(tx, deps, referralLetterTemplate, id, numbered)
@@ -90,7 +83,7 @@ export async function renumberReferralReminder(
   if (changes.letter.length > maxReminderNumberLength)
     throw invalidField('letter', 'form.tooLong', {max: maxReminderNumberLength})
   const [first] = await listDocumentEditions(tx.db, referralReminderTemplate.name, id)
-  assertSignatureDateInRange(first?.issuedOn ?? entry.onDay, changes.onDay)
+  assertNotSignedBefore(first?.issuedOn ?? entry.onDay, changes.onDay)
   await referralEntries.change(tx, entry, changes, 'entry-corrected', {
     unitId: link.unitId,
     reason: letterNumberingReason,

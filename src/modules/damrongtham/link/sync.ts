@@ -56,7 +56,7 @@ async function endLink(tx: Tx, link: ReferralTable, kind: ReferralEntryTable['ki
 async function moveLinkToMatter(tx: Tx, link: ReferralTable, matterId: string): Promise<void> {
   const matter = await matters.locked(tx, matterId, null)
   const hasBoth = (await listMatterReferrals(tx.db, matterId)).some(
-    (other) => other.state === 'sent' && isSameRecipient(other, link),
+    (other) => isActiveReferral(other) && isSameRecipient(other, link),
   )
   if (hasBoth && link.state !== 'answered') await endLink(tx, link, 'matter-joined', {matterId})
   else await referralEntity.change(tx, link, {matterId}, 'followed')

@@ -8,6 +8,7 @@ import {loadNextDisputeStep} from '../consumer/under-way.ts'
 import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
 import {chooseNewMainJoinedMatter} from '../joining/joining.actions.ts'
 import {addMatterNote} from '../matter/matter.actions.ts'
+import {listMatterDateProblems} from '../matter/matter.invariants.ts'
 import {matters} from '../matter/matter.store.ts'
 import {type MatterOutcome, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -69,11 +70,8 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: MatterC
   const isMediated = ['invitation', 'record', 'agreement'].includes((await loadNextDisputeStep(tx.db, id)) ?? '')
   const {closedOn} = input
   const problems = [
-    ...fieldErrorIf(
-      'closedOn',
-      'telling.problem.day',
-      !!closedOn && (closedOn > tx.today || closedOn < matter.receivedOn),
-    ),
+    ...fieldErrorIf('closedOn', 'telling.problem.day', !!closedOn && closedOn > tx.today),
+    ...(await listMatterDateProblems(tx, id, {closedOn: closedOn ?? tx.today})),
     // A consumer dispute that has been through mediation cannot be closed as 'not solved'. If the mediation failed, the
     // dispute must go to the sub-committee instead.
     ...fieldErrorIf('outcome', 'closing.problem.mediated', isMediated && input.outcome === 'not-solved'),

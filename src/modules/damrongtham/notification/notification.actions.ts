@@ -5,8 +5,9 @@ import {archiveIssuedDocument} from '#services/documents'
 import {stripUploadMetadata} from '#services/files'
 import {buildNormalisedSearchText} from '#thai'
 import type {Upload} from '#web'
-import {assertSignatureDateInRange, type LetterNumberAndDate, letterNumberingReason} from '../letters/numbering.ts'
+import {type LetterNumberAndDate, letterNumberingReason} from '../letters/numbering.ts'
 import {addMatterNote, lockEditableMatter, quarantineMatterUploads} from '../matter/matter.actions.ts'
+import {listMatterDateProblems} from '../matter/matter.invariants.ts'
 import {loadPetitioner, matterNotes, matters} from '../matter/matter.store.ts'
 import {isWithdrawableNote} from '../matter/matter.ts'
 import {decryptPetitionerIdentity, isProtectedPetitioner} from '../matter/petitioner.ts'
@@ -93,11 +94,8 @@ export async function notifyPetitioner(
   const onDay = way === 'page' ? tx.today : input.onDay
   const problems = [
     ...fieldErrorIf('way', 'telling.problem.way', !(await listPetitionerChannels(deps, tx.db, matter)).includes(way)),
-    ...fieldErrorIf(
-      'onDay',
-      'telling.problem.day',
-      onDay > tx.today || (onDay < matter.receivedOn && onDay < tx.today),
-    ),
+    ...fieldErrorIf('onDay', 'telling.problem.day', onDay > tx.today),
+    ...(await listMatterDateProblems(tx, id, {notes: [{id: '', kind: 'told', onDay}]})),
     ...fieldErrorIf('words', 'form.required', text === ''),
     ...fieldErrorIf('alone', 'telling.problem.alone', alone && what === 'result'),
     ...fieldErrorIf('toAll', 'telling.problem.toAll', toAll && (alone || way === 'page')),
@@ -190,10 +188,12 @@ export async function copyNotificationToMatter(
   tx: Tx,
   deps: Deps,
   matterId: string,
-  {what, onDay, stands, words: text, wasTold = false}: NotificationCopy,
+  {what, stands, words: text, ...original}: NotificationCopy,
   copyOfId: string | null = null,
 ) {
   const matter = await matters.locked(tx, matterId, null)
+  // Nobody is told about a petition before filing it. That petitioner first reads the text today, on the page.
+  const {onDay, wasTold} = original.onDay < matter.receivedOn ? {onDay: tx.today, wasTold: false} : original
   const isOpenResult = stands === 1 && (await findResultNotification(tx.db, matterId)) === undefined
   if (!isOpenResult && (await wasPetitionerNotified(tx.db, matterId, text))) return
   const noteId = await addMatterNote(tx, deps, matter, {kind: 'told', words: text, onDay})
@@ -300,7 +300,8 @@ export const matterNoteWithdrawal = matterNotes.withdrawal({
 })
 
 /**
- * Corrects a notification's date, letter number or feedback. The date is also corrected on its copies.
+ * Corrects a notification's date, letter number or feedback. The date is also corrected on its copies, unless it
+ * precedes the receipt of a copy's matter.
  * @throws Refusal not-found; forbidden; conflict
  */
 export const notificationCorrection = petitionerNotifications.correction({
@@ -319,6 +320,7 @@ async function correctNotification(
   const {letter, helped, reason} = input
   const onDay = input.onDay ?? own.onDay
   for (const each of await listNotificationWithCopies(tx.db, own.id)) {
+    if (each.id !== own.id && onDay < (await matters.locked(tx, each.matterId, null)).receivedOn) continue
     const telling = each.id === own.id ? {onDay, letter, helped} : {onDay}
     await changeNotification(tx, each, {telling, note: {onDay}, verb: 'telling-corrected', reason})
   }
@@ -334,8 +336,7 @@ export async function recordPetitionerLetterNumber(
   {letter, signedOn}: LetterNumberAndDate,
 ): Promise<void> {
   const {matterId} = orNotFound(await findNotificationForLetter(tx.db, id))
-  const {receivedOn} = await lockEditableMatter(tx, matterId, null)
-  assertSignatureDateInRange(receivedOn, signedOn)
+  await lockEditableMatter(tx, matterId, null)
   const own = await petitionerNotifications.locked(tx, id, null)
   await correctNotification(tx, deps, own, {onDay: signedOn, letter, helped: own.helped, reason: letterNumberingReason})
 }

@@ -27,6 +27,7 @@ import {listMatterReferrals} from '../link/link.store.ts'
 import {isActiveReferral} from '../link/link.ts'
 import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
 import {requireMatter} from '../matter/load.ts'
+import {listMatterDateProblems} from '../matter/matter.invariants.ts'
 import {listMatterNotes, loadPetitioner} from '../matter/matter.store.ts'
 import {isWithdrawableNote, matterPath, matterSubject, noteWithdrawalPath} from '../matter/matter.ts'
 import {decryptPetitionerIdentity, getIdentityAccessWindowStart} from '../matter/petitioner.ts'
@@ -276,19 +277,25 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
     load: loadTelling,
     ...correctionForm(deps, notificationCorrection),
     fields: notificationCorrectionFields,
-    adapt: ({receivedOn, entry: {way, what}}) => ({
+    adapt: ({entry: {way, what}}) => ({
       // Hide the date field if the petitioner was notified through the public page. Mukda sets that date itself, so it
       // cannot be corrected.
       onDay:
         way === 'page'
           ? null
           : {
-              ...boundedActionDateField(receivedOn, deps.clock.today()),
+              ...boundedActionDateField(null, deps.clock.today()),
               widget: notificationCorrectionFields.onDay.widget,
             },
       ...(way !== 'letter' && {letter: null}),
       ...(what !== 'result' && {helped: null}),
     }),
+    check: ({onDay}, {id, entry}) =>
+      onDay
+        ? listMatterDateProblems({db: deps.db, today: deps.clock.today()}, id, {
+            notes: [{id: entry.noteId, kind: 'told', onDay}],
+          })
+        : [],
     page: ({entry}, t) => buildCorrectionFormLabels('correct', 'tellingDay', t(`matter.told.${entry.what}`), t),
     follows: (db, {id}, t) => describeMatterCorrectionEffects(deps, db, id, t),
   })

@@ -14,7 +14,7 @@ import {
   type ServiceCounterDocumentPart,
   serviceCounterPrintViewName,
 } from '../counter/paper.ts'
-import {assertSignatureDateInRange, letterNumberingReason} from '../letters/numbering.ts'
+import {assertNotSignedBefore, letterNumberingReason} from '../letters/numbering.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {
   listPermitDelays,
@@ -136,7 +136,6 @@ const resultTemplate: DocumentTemplate = {
   },
   async recordNumber(tx, deps, id, {letter, signedOn}) {
     const request = await permitRequests.lockForUpdate(tx, id, 'edit', null)
-    assertSignatureDateInRange(request.decidedOn, signedOn)
     await permitRequests.change(tx, request, {letter, toldOn: signedOn}, 'corrected', {reason})
     await archiveIssuedDocument(tx, deps, resultTemplate, id, {on: signedOn, reason, isSamePaper: true})
   },
@@ -176,15 +175,10 @@ const delayTemplate: DocumentTemplate = {
       'edit',
       null,
     )
-    const all = await listPermitDelays(tx.db, [request.id])
-    const at = all.findIndex((each) => each.id === id)
-    assertSignatureDateInRange(
-      all[at - 1]?.explainedOn ?? request.dueOn,
-      signedOn,
-      all[at + 1]?.explainedOn ?? request.decidedOn,
-    )
+    const delay = orNotFound((await listPermitDelays(tx.db, [request.id])).find((each) => each.id === id))
+    assertNotSignedBefore(request.dueOn, signedOn)
     const changes = {letter, secondLetter, explainedOn: signedOn}
-    await permitDelays.change(tx, orNotFound(all[at]), changes, 'corrected', {unitId: request.unitId, reason})
+    await permitDelays.change(tx, delay, changes, 'corrected', {unitId: request.unitId, reason})
     await permitRequests.update(tx, request, {})
     await archiveIssuedDocument(tx, deps, delayTemplate, id, {on: signedOn, reason, isSamePaper: true})
   },

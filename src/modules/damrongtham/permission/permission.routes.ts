@@ -31,7 +31,7 @@ import {
   describeStepWithdrawalEffects,
   requireOwnProperty,
   stepWithdrawalFields,
-  validateDateOrder,
+  validateNotInFuture,
 } from '../counter/step.ts'
 import {buildCorrectionFormLabels} from '../desk/matter-form.ts'
 import {matterNumber} from '../matter/matter.ts'
@@ -47,6 +47,7 @@ import {
   recordPermitStep,
 } from './permission.actions.ts'
 import {delayCorrectionFields, permitCorrectionFields, permitRequestFields} from './permission.fields.ts'
+import {listPermitDateProblems, permitDateOrder} from './permission.invariants.ts'
 import {buildPermitTabs, permitListCrumb, permitRequestPage} from './permission.page.ts'
 import {permitTemplates} from './permission.papers.ts'
 import {permitSteps} from './permission.steps.ts'
@@ -120,17 +121,10 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
       ...(!decidedOn && {decidedOn: null, grounds: null}),
       ...(!toldOn && {toldOn: null, letter: null}),
     }),
-    check: ({receivedOn, supplyBy, completeOn, decidedOn, toldOn, grounds}, {it: {request, delays, today}}) => [
-      ...validateDateOrder([receivedOn, ['supplyBy', supplyBy]]),
-      ...validateDateOrder([
-        ['receivedOn', receivedOn],
-        ['completeOn', completeOn],
-        ...delays.map(({explainedOn}) => explainedOn),
-        ['decidedOn', decidedOn],
-        ['toldOn', toldOn],
-        today,
-      ]),
-      ...(request.decision === 'refused' && grounds === null
+    check: (input, {it}) => [
+      ...validateNotInFuture(input, ['receivedOn', 'completeOn', 'decidedOn', 'toldOn'], it.today),
+      ...listPermitDateProblems(input, it),
+      ...(it.request.decision === 'refused' && input.grounds === null
         ? [buildFieldError('grounds', 'permission.problem.grounds')]
         : []),
     ],
@@ -140,7 +134,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const request = await load(ctx)
       const entry = orNotFound(request.it.delays.find(({id}) => id === ctx.params.delay))
-      return {...request, entry, at: request.it.delays.indexOf(entry)}
+      return {...request, entry}
     },
     ...shared,
     ...correctionForm(deps, permitDelayCorrection),
@@ -163,12 +157,10 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
         entry.roundCountsFrom,
       )
     },
-    check: ({explainedOn}, {it: {request, delays, today}, at}) =>
-      validateDateOrder([
-        delays[at - 1]?.explainedOn ?? request.completeOn,
-        ['explainedOn', explainedOn],
-        delays[at + 1]?.explainedOn ?? request.decidedOn ?? today,
-      ]),
+    check: (input, {it, entry}) => [
+      ...validateNotInFuture(input, ['explainedOn'], it.today),
+      ...listPermitDateProblems(input, it, entry.id),
+    ],
   })
   // Registered last, because `:step` would also match the paths above.
   form('step', {
@@ -216,9 +208,7 @@ export function permitRoutes(router: Routes, deps: Deps): void {
       if (manual.state !== 'current') return []
       if (!papers || parseJsonStringList(manual.papers).every((document) => papers.includes(document))) return []
       if (supplyBy === null) return [buildFieldError('supplyBy', 'permission.problem.supplyBy')]
-      return supplyBy && receivedOn && supplyBy < receivedOn
-        ? [buildFieldError('supplyBy', 'counter.notBefore', {day: receivedOn})]
-        : []
+      return permitDateOrder.listProblems(deps.clock.today(), {receivedOn, supplyBy, delays: []})
     },
     run: (tx, {id}, input) => receivePermitRequest(tx, deps, id, input),
     redirect: permitRequestPath,

@@ -16,17 +16,14 @@ import {
   optionalBoundedActionDateField,
   optionalBoundedDateField,
   secondLetterNumberField,
-  validateDateOrder,
 } from '../counter/step.ts'
 import {listDelayExplanationDeadlines, wasPermitDelayed} from './explanations.ts'
+import {listPermitDateProblems} from './permission.invariants.ts'
 import {permitTemplates} from './permission.papers.ts'
 import {permitDelays, permitRequests} from './permission.store.ts'
 import {isPermitOverdue, type PermitCase, parseJsonStringList} from './permission.ts'
 
 const step = createTypedCaseStepFactory<PermitCase>()
-
-const latestStepDate = ({request, delays}: PermitCase) =>
-  delays.at(-1)?.explainedOn ?? request.completeOn ?? request.receivedOn
 
 const documentsStep = step({
   offered: ({request}) => request.state === 'incomplete' && 'next',
@@ -68,7 +65,7 @@ const delayStep = step({
   fields: ({request, today}) => ({
     why: longTextField({}),
     expectedOn: optionalBoundedDateField(request.dueOn, null),
-    explainedOn: boundedActionDateField(request.dueOn, request.decidedOn ?? today),
+    explainedOn: boundedActionDateField(request.dueOn, today),
     roundCountsFrom: recurringDutyRoundField,
     letter: counterLetterNumberField,
     secondLetter: secondLetterNumberField,
@@ -77,7 +74,7 @@ const delayStep = step({
   letter: {template: permitTemplates.delay.name, day: 'explainedOn'},
   values: ({request, today}) => ({explainedOn: request.decidedOn ? null : today}),
   suggest: (it, ctx) => preselectDutyRoundFromQuery(listDelayExplanationDeadlines(it), ctx),
-  check: ({explainedOn, expectedOn}) => validateDateOrder([explainedOn, ['expectedOn', expectedOn]]),
+  check: (input, it) => listPermitDateProblems(input, it, 'new'),
   async take(tx, deps, {request}, {signer, ...input}) {
     const id = await permitDelays.add(tx, {...input, requestId: request.id}, 'explained', {unitId: request.unitId})
     await permitRequests.update(tx, request, {})
@@ -91,15 +88,17 @@ const decisionStep = step({
   fields: (it) => ({
     decision: field.radios(['granted', 'refused'], 'permission.decision'),
     grounds: longTextField({optional: true, help: true}),
-    decidedOn: boundedActionDateField(latestStepDate(it), it.today),
+    decidedOn: boundedActionDateField(null, it.today),
   }),
   values: ({request: {decision, grounds, decidedOn}, today}) => ({
     decision,
     grounds,
     decidedOn: decidedOn ?? today,
   }),
-  check: ({decision, grounds}) =>
-    decision === 'refused' && grounds === null ? [buildFieldError('grounds', 'permission.problem.grounds')] : [],
+  check: ({decision, grounds, decidedOn}, it) => [
+    ...(decision === 'refused' && grounds === null ? [buildFieldError('grounds', 'permission.problem.grounds')] : []),
+    ...listPermitDateProblems({decidedOn}, it),
+  ],
   async take(tx, _deps, it, input) {
     await permitRequests.change(tx, it.request, {...input, state: 'decided'}, 'decided')
   },
@@ -107,13 +106,14 @@ const decisionStep = step({
 
 const notificationStep = step({
   offered: ({request}) => request.state === 'decided' && 'next',
-  fields: ({request, today}) => ({
-    toldOn: boundedActionDateField(request.decidedOn, today),
+  fields: ({today}) => ({
+    toldOn: boundedActionDateField(null, today),
     letter: counterLetterNumberField,
     signer: optionalSignerField,
   }),
   letter: {template: permitTemplates.result.name, day: 'toldOn'},
   values: ({today}) => ({toldOn: today}),
+  check: (input, it) => listPermitDateProblems(input, it),
   async take(tx, deps, {request}, {signer, ...input}) {
     await permitRequests.change(tx, request, {...input, state: 'ended'}, 'told')
     await archiveIssuedDocument(tx, deps, permitTemplates.result, request.id, {on: input.toldOn, signerId: signer})
@@ -139,8 +139,10 @@ const returnStep = step({
 
 const withdrawalStep = step({
   offered: ({request: {state}}) => (state === 'incomplete' || state === 'complete') && 'also',
-  fields: (it) => ({grounds: longTextField({}), withdrawnOn: boundedActionDateField(latestStepDate(it), it.today)}),
+  fields: (it) => ({grounds: longTextField({}), withdrawnOn: boundedActionDateField(null, it.today)}),
   values: ({today}) => ({withdrawnOn: today}),
+  check: ({withdrawnOn}, it) =>
+    listPermitDateProblems({decidedOn: withdrawnOn}, it).map((problem) => ({...problem, field: 'withdrawnOn'})),
   async take(tx, _deps, it, {grounds, withdrawnOn: on}) {
     await permitRequests.change(
       tx,

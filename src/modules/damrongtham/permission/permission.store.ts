@@ -97,6 +97,15 @@ export const listPermitDelays = (db: Reader, ids: readonly string[]) =>
     .orderBy('id')
     .execute()
 
+/** Loads applications with their delay letters. Destroyed applications, and those entered by mistake, are left out. */
+export async function loadPermitRequestsWithDelays(db: Reader, ids: string[]) {
+  const rows = await db.selectFrom('permissionRequest').selectAll().where('id', 'in', ids).execute()
+  const delays = Map.groupBy(await listPermitDelays(db, ids), ({requestId}) => requestId)
+  return rows
+    .filter(({decision, destroyedOn}) => decision !== 'mistaken' && !destroyedOn)
+    .map((row) => ({...row, delays: delays.get(row.id) ?? []}))
+}
+
 /** Returns the fiscal year's next application number. The caller must hold the province lock. */
 export async function nextPermitRequestNumber(db: Reader, unitId: string, fiscalYear: number): Promise<number> {
   const {last} = await db

@@ -108,7 +108,7 @@ test('missing notices and evidence become tasks, and a third mediation meeting i
   t.regex(await paper('invitation?round=1&edition=1'), /8 มกราคม/)
   await take('record', record('11/1/2570', 'again'))
   await take('invitation', invitation('14/1/2570'))
-  t.deepEqual(await wrong('record', record('10/1/2570', 'again')), ['heldOn', 'result'])
+  t.deepEqual(await wrong('record', record('10/1/2570', 'again')), ['result', 'heldOn'])
   await take('record', record('14/1/2570', 'failed'))
   t.is((await send('invitation', invitation('20/1/2570'))).status, 409)
   t.deepEqual(await dues(), {referral: '2027-02-13'})

@@ -59,7 +59,7 @@ test('withdrawing any step of a dispute restores the previous state, and the ste
       settledOn: '6/1/2570',
       decidedOn: '1/1/2571',
     }),
-    ['settledOn', 'decidedOn'],
+    ['decidedOn', 'settledOn'],
   )
   await take('correction', {...all, letter: 'มห 1/12'})
   t.regex((await officer.getJson(`${at}/papers/referral`)).text, /มห 1\/12/)
