@@ -43,18 +43,20 @@ type Options<R, Row> = {
   rowOf?(record: R): Row
   /** For a form that edits only some parts: what precedes a field's name in the name of its part. */
   prefix?(record: R): string
+  /** Returns the name of a part's field, if it is in a repeated row. */
+  fieldOf?(name: string): string
 }
 
 /** Builds the `proposes` of a form. Each part appears in the field of its name. */
 export function createFormProposals<Row extends object, R extends object = Row>(
   deps: Deps,
   texts: ProposedTexts<Row>,
-  {rowOf = (record) => record as unknown as Row, prefix = () => ''}: Options<R, Row> = {},
+  {rowOf = (record) => record as unknown as Row, prefix = () => '', fieldOf = (name) => name}: Options<R, Row> = {},
 ): FormProposals<R> {
   const read = async (record: R) =>
     (await texts.read(deps, deps.db, rowOf(record)))
       .filter(({part}) => part.startsWith(prefix(record)))
-      .map((text) => ({...text, field: text.part.slice(prefix(record).length)}))
+      .map((text) => ({...text, field: fieldOf(text.part.slice(prefix(record).length))}))
   const cache = createObjectCache<Ctx, ReturnType<typeof read>>(1)
   const load = (record: R, ctx: Ctx) => cache(ctx, '', () => read(record))
   return {

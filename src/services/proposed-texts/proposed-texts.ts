@@ -8,7 +8,7 @@ import {applyDifference, type Difference, findDifference, type ProposedValue, to
 
 type Values = Record<string, ProposedValue>
 
-type Declaration<T extends TableName, S extends Subject, V extends Values> = {
+type Declaration<T extends TableName, S extends Subject, V extends Values, D = Deps> = {
   /** The name is stored with each basis, as in `audit.report`. */
   name: string
   table: T
@@ -19,9 +19,9 @@ type Declaration<T extends TableName, S extends Subject, V extends Values> = {
   isOpen(row: RowOf<T>): boolean
   /**
    * Composes the proposals by the names of their parts. The result must be the same for every reader, and contain only
-   * what every reader of the record may see.
+   * what every reader of the record may see. If `deps` is declared as `unknown`, callers need not have any.
    */
-  compose(deps: Deps, db: Reader, row: RowOf<T>): Promise<V>
+  compose(deps: D, db: Reader, row: RowOf<T>): Promise<V>
   /** Returns a part's stored value, which is empty while it follows its source. The default is the column of that name. */
   stored?(row: RowOf<T>, part: string): ProposedValue
   /** Returns the message key of a part's label. */
@@ -52,8 +52,8 @@ type ProposedText = {
 export type ProposalAnswer = {shownBasis?: string; choice?: 'take' | 'apply' | 'keep'}
 export type ProposalAnswers = Readonly<Record<string, ProposalAnswer>>
 
-export function defineProposedTexts<T extends TableName, S extends Subject, V extends Values>(
-  declared: Declaration<T, S, V>,
+export function defineProposedTexts<T extends TableName, S extends Subject, V extends Values, D = Deps>(
+  declared: Declaration<T, S, V, D>,
 ) {
   type Row = RowOf<T>
   const {name, isOpen, compose, isRestoredWhenEmptied} = declared
@@ -71,7 +71,7 @@ export function defineProposedTexts<T extends TableName, S extends Subject, V ex
     return {part, value: isFollowing ? proposal : own, proposal, isEdited, basis, difference}
   }
 
-  async function read(deps: Deps, db: Reader, row: Row): Promise<ProposedText[]> {
+  async function read(deps: D, db: Reader, row: Row): Promise<ProposedText[]> {
     const bases = new Map((await listBases(db, name, [row.id])).map(({part, lineHashes}) => [part, lineHashes]))
     const proposals = Object.entries(await compose(deps, db, row))
     return proposals.map(([part, proposal]) => describe(row, part, proposal, bases.get(part) ?? null))
@@ -109,13 +109,13 @@ export function defineProposedTexts<T extends TableName, S extends Subject, V ex
     read,
 
     /** Returns the values to show or print. Every reader of these columns must get them from here. */
-    resolve: async (deps: Deps, db: Reader, row: Row) => toValues(await read(deps, db, row)),
+    resolve: async (deps: D, db: Reader, row: Row) => toValues(await read(deps, db, row)),
 
     /**
      * Stores the basis of each typed part. The caller has locked the row, and writes the result with its event.
      * @returns `typed`, with null for each part that follows its source
      */
-    async save<Typed extends object>(tx: Tx, deps: Deps, row: Row, typed: Typed, answers: ProposalAnswers = {}) {
+    async save<Typed extends object>(tx: Tx, deps: D, row: Row, typed: Typed, answers: ProposalAnswers = {}) {
       const changes: Values = {}
       for (const text of await read(deps, tx.db, row)) {
         const {part} = text
@@ -136,7 +136,7 @@ export function defineProposedTexts<T extends TableName, S extends Subject, V ex
     },
 
     /** The `elsewhere` of a form that submits the record: it first leads to the differences that nobody has answered. */
-    async findFormToReview(deps: Deps, row: Row): Promise<{location: string; flash: Message} | null> {
+    async findFormToReview(deps: Deps & D, row: Row): Promise<{location: string; flash: Message} | null> {
       const location = isOpen(row) && findPathToReview(row, await read(deps, deps.db, row))
       return location ? {location, flash: {key: 'proposedText.reviewFirst'}} : null
     },
@@ -145,14 +145,14 @@ export function defineProposedTexts<T extends TableName, S extends Subject, V ex
      * For a submission that stores its whole document elsewhere.
      * @throws Refusal conflict: the source of an edited text has changed
      */
-    requireReviewed: async (tx: Tx, deps: Deps, row: Row) => assertReviewed(row, await read(deps, tx.db, row)),
+    requireReviewed: async (tx: Tx, deps: D, row: Row) => assertReviewed(row, await read(deps, tx.db, row)),
 
     /**
      * Returns the values that the caller must write into the row as it is submitted. Those that nobody edited follow their
      * source again if the record is reopened. A paper that `isSigned` already is never refused.
      * @throws Refusal conflict: the source of an edited text has changed
      */
-    async freeze(tx: Tx, deps: Deps, row: Row, {isSigned = false} = {}) {
+    async freeze(tx: Tx, deps: D, row: Row, {isSigned = false} = {}) {
       const texts = await read(deps, tx.db, row)
       if (!isSigned) assertReviewed(row, texts)
       for (const {part, value, isEdited, basis} of texts)
