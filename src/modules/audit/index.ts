@@ -21,11 +21,13 @@ import {auditOverviewCards} from './cards.ts'
 import {documents} from './documents.ts'
 import {auditUnitRuleSubject} from './facts.ts'
 import {engagementAbilities} from './fieldwork/engagement/abilities.ts'
+import {engagementDateOrder} from './fieldwork/engagement/engagement.invariants.ts'
 import {engagementRuleSubject} from './fieldwork/engagement/engagement.rule-subject.ts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
 import {createPopulationImportHandler} from './fieldwork/paper/sample.actions.ts'
 import {dueDateListener} from './fieldwork/programme/due-days.listener.ts'
 import {teamAbilities} from './fieldwork/team/team.abilities.ts'
+import {teamPeriods} from './fieldwork/team/team.invariants.ts'
 import {firstSteps} from './first-steps.ts'
 import {auditResultsLivePage} from './follow-up/annual-report/live.ts'
 import {agencyAuditsPath} from './follow-up/auditee/notice.ts'
@@ -38,6 +40,7 @@ import {buildFindingsImport} from './from-paper/finding-import.actions.ts'
 import {buildPlanItemsImport} from './from-paper/plan-import.actions.ts'
 import {panels} from './panels.ts'
 import {charterRuleSubject} from './planning/charter/charter.rule-subject.ts'
+import {annualPlanDateOrder, charterDateOrder, longTermPlanDateOrder} from './planning/planning.invariants.ts'
 import {buildUniverseImport} from './planning/universe/universe-import.actions.ts'
 import {records} from './records.ts'
 import {earliestAuditDatesSource} from './records-begin.store.ts'
@@ -106,6 +109,13 @@ export const audit: Module = {
     Engagement: async () => (await import('./fieldwork/report/distribution.mail.ts')).auditDocumentEmailSource,
   },
   records,
+  invariants: [engagementDateOrder, teamPeriods, charterDateOrder, longTermPlanDateOrder, annualPlanDateOrder],
+  proposedTexts: {
+    async read() {
+      const {reportTexts, orderTexts} = await import('./fieldwork/report/report.texts.ts')
+      return [reportTexts, orderTexts]
+    },
+  },
   imports: {
     'plan-items': buildPlanItemsImport,
     'earlier-findings': buildFindingsImport,

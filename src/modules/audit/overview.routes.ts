@@ -1,6 +1,6 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {loadRuleDeadlines, requireDueDate} from '#modules/compliance'
+import {loadRecordStartDates, loadRuleDeadlines, requireDueDate} from '#modules/compliance'
 import {type Day, daysBetween, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, getPageViewerContext, type PageViewerContext, type Routes, show} from '#web'
 import {auditPath, auditTabs} from './audit-tabs.ts'
@@ -12,6 +12,7 @@ import {charterPath, chartersPath} from './planning/charter/audit-charter.ts'
 import {listLongTermPlansCoveringYear} from './planning/long-term-plan/long-term-audit-plan.store.ts'
 import {findAnnualPlanByYear, listAnnualPlanEditions} from './planning/plan/annual-audit-plan.store.ts'
 import {fiscalYearBeingPlanned, planPath, plansPath} from './planning/plan/annual-audit-plan.ts'
+import {annualAuditPlanSubject} from './planning/plan/plan.rule-subject.ts'
 import {listPlanEditionItems} from './planning/plan/plan-item.store.ts'
 import {formatUnscoredAreasWarning, riskPath} from './planning/risk/risk-assessment.ts'
 import {readUniverseFilter, universePath} from './planning/universe/auditable.ts'
@@ -22,6 +23,8 @@ type OverviewData = {
   year: number
   /** The deadline for approving the annual plan. */
   due: Day
+  /** The day from which the office keeps its plans in Mukda. A plan that was due earlier may exist on paper. */
+  recordsBeginOn: Day
   years: number[]
   things: number
   assessed: number
@@ -45,11 +48,12 @@ function overviewPage(read: OverviewData, {ability, lang, today, t}: PageViewerC
   const done = steps.filter((step) => step.done).length
   const left = daysBetween(today, due)
   const approved = plan?.approvedOn ?? null
+  const pastKey = due < read.recordsBeginOn ? 'audit.overview.beforeRecords' : 'audit.overview.late'
   return {
     title: t('audit.overview.title', {year}),
     lead: approved
       ? t('audit.overview.approved', {day: approved})
-      : t(left >= 0 ? 'audit.overview.due' : 'audit.overview.late', {day: due, count: Math.abs(left)}),
+      : t(left >= 0 ? 'audit.overview.due' : pastKey, {day: due, count: Math.abs(left)}),
     ...auditTabs('overview', ability, t),
     years: buildFiscalYearTabs(auditPath, year, read.years),
     progress: {
@@ -151,8 +155,10 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const charters = await listUnitCharters(db, [unit.id])
   const [longTerm] = await listLongTermPlansCoveringYear(db, unit.id, year)
   const {dueOn} = await loadRuleDeadlines(deps, db, {plan: 'comptroller-general/annual-plan-approved-in-september'})
+  const {named, firstOn} = await loadRecordStartDates(deps, annualAuditPlanSubject.name, null)
   const read = {
     year,
+    recordsBeginOn: named ?? firstOn ?? deps.clock.today(),
     due: requireDueDate(dueOn('plan', {fiscalYearStartsOn: fiscalYearStart(year)})),
     years: years.map(({fiscalYear}) => fiscalYear),
     things: current.things,

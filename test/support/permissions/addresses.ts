@@ -740,6 +740,7 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'POST /accounts/grants/:id/revocation': administers,
   'GET /audits': answersAudits,
   'GET /audits/:id': answersAudits,
+  'GET /audits/:id/letters': answersAudits,
   'GET /audits/:id/responses': answersAudits,
   'POST /audits/:id/responses': answersAudits,
   'GET /audits/requests/:id': answersAudits,

@@ -1,7 +1,7 @@
 // Records the approval of a charter or long-term plan that the governor signed on paper before it was entered in Mukda.
 
 import {can, type Deps, type Tx} from '#core'
-import {conflict, invalidField, Refusal} from '#lib'
+import {conflict, Refusal} from '#lib'
 import {
   correctPriorPaperApproval,
   createApprovalSigningPolicyLoader,
@@ -10,9 +10,8 @@ import {
   withdrawPriorPaperApproval,
 } from '#services/approvals'
 import {listPaperEntries, type PaperEntryTarget, recordSignature, type SignatureHandler} from '#services/signatures'
-import type {Day} from '#thai'
 import {publishCharter} from '../planning/charter/audit-charter.actions.ts'
-import {charterById, charters, listCharterReviews, listUnitCharters} from '../planning/charter/audit-charter.store.ts'
+import {charterById, charters, listUnitCharters} from '../planning/charter/audit-charter.store.ts'
 import {charterApprovalKindName} from '../planning/charter/audit-charter.ts'
 import {lockDraftLongTermPlan} from '../planning/long-term-plan/long-term-audit-plan.actions.ts'
 import {
@@ -26,6 +25,7 @@ import {
   longTermPlanPath,
 } from '../planning/long-term-plan/long-term-audit-plan.ts'
 import {listLongTermItems} from '../planning/long-term-plan/long-term-item.store.ts'
+import {assertApprovalFits} from '../planning/planning.invariants.ts'
 import {buildFixPlanItemsHint} from '../set-up.ts'
 import type {PaperApprovalInput, PublishedApprovalInput} from './approval.fields.ts'
 import {
@@ -50,29 +50,6 @@ export async function approveFromPaper(
   await submitForApproval(tx, deps, {matter, subjectId: on.subjectId, route: null, note: null, earlier})
 }
 
-type Edition = {id: string; approvedOn: Day | null}
-
-/**
- * Asserts that the approval dates of a document's versions stay in order: this version's date must lie between those of
- * the previous and the next version. It must also not be later than any date in `since`, such as the date of
- * publication.
- * @param all the versions, latest first
- * @throws Refusal invalid at `doneOn`
- */
-export function assertApprovalDateOrder(
-  doneOn: Day,
-  id: string,
-  all: readonly Edition[],
-  since: readonly (Day | null)[] = [],
-) {
-  const at = all.findIndex((each) => each.id === id)
-  const before = all.slice(at + 1).find(({approvedOn}) => approvedOn !== null && approvedOn > doneOn)?.approvedOn
-  if (before) throw invalidField('doneOn', 'auditPaper.problem.beforeEdition', {day: before})
-  const later = [...all.slice(0, at).map(({approvedOn}) => approvedOn), ...since]
-  const after = later.find((day) => day !== null && day < doneOn)
-  if (after) throw invalidField('doneOn', 'auditPaper.problem.afterNext', {day: after})
-}
-
 /**
  * Records that a draft charter was approved on paper, and optionally that it was published.
  * @throws Refusal conflict: the charter is not a draft; invalid
@@ -85,7 +62,7 @@ export async function recordCharterApproval(
 ): Promise<void> {
   const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
-  assertApprovalDateOrder(input.doneOn, id, await listUnitCharters(tx.db, [row.unitId]))
+  assertApprovalFits(id, input.doneOn, await listUnitCharters(tx.db, [row.unitId]))
   await charters.update(tx, row, {state: 'proposed'})
   await approveFromPaper(tx, deps, charterApprovalKindName, {subjectId: id, unitId: row.unitId}, input)
   const {publishedOn, publishedLetter} = input
@@ -101,11 +78,6 @@ export const charterApprovedOnPaperHandler: SignatureHandler = {
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'AuditCharter', entry),
   async correct(tx, entry, facts, deps) {
     const row = await charters.locked(tx, entry.subjectId, null)
-    const reviewed = (await listCharterReviews(tx.db, row.id)).map(({reviewedOn}) => reviewedOn)
-    assertApprovalDateOrder(facts.doneOn, row.id, await listUnitCharters(tx.db, [row.unitId]), [
-      row.publishedOn,
-      ...reviewed,
-    ])
     await charters.update(tx, row, {approvedOn: facts.doneOn})
     await correctPriorPaperApproval(tx, deps, entry, facts)
   },
@@ -134,7 +106,7 @@ async function requireLongTermItems(tx: Tx, id: string): Promise<void> {
 export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, input: PaperApprovalInput): Promise<void> {
   const row = await lockDraftLongTermPlan(tx, id, 'propose', input.version)
   await requireLongTermItems(tx, id)
-  assertApprovalDateOrder(input.doneOn, id, await listLongTermEditions(tx.db, row))
+  assertApprovalFits(id, input.doneOn, await listLongTermEditions(tx.db, row))
   await longTermPlans.update(tx, row, {state: 'proposed'})
   await approveFromPaper(tx, deps, longTermPlanApprovalKindName, {subjectId: id, unitId: row.unitId}, input)
 }
@@ -147,7 +119,6 @@ export const longTermPlanApprovedOnPaperHandler: SignatureHandler = {
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'LongTermAuditPlan', entry),
   async correct(tx, entry, facts, deps) {
     const row = await longTermPlans.locked(tx, entry.subjectId, null)
-    assertApprovalDateOrder(facts.doneOn, row.id, await listLongTermEditions(tx.db, row))
     await longTermPlans.update(tx, row, {approvedOn: facts.doneOn})
     await correctPriorPaperApproval(tx, deps, entry, facts)
   },

@@ -3,6 +3,7 @@ import {paperApprovalFields} from '#services/approvals'
 import {commonPaperRecordFields, requiredScansField} from '#services/signatures'
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
+import {listPublicationProblems} from '../planning/planning.invariants.ts'
 
 export const approvalAndPublicationFields = {
   ...paperApprovalFields,
@@ -46,9 +47,7 @@ export function validatePublicationDetails({doneOn, publishedOn, publishedLetter
   if (publishedOn === null) return publishedLetter ? [buildFieldError('publishedOn', 'form.required')] : []
   return [
     ...(publishedOn && publishedLetter === null ? [buildFieldError('publishedLetter', 'form.required')] : []),
-    ...(publishedOn && doneOn && publishedOn < doneOn
-      ? [buildFieldError('publishedOn', 'audit.problem.beforeApproval')]
-      : []),
+    ...(publishedOn && doneOn ? listPublicationProblems(doneOn, publishedOn) : []),
   ]
 }
 

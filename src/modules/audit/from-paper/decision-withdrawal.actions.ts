@@ -1,6 +1,7 @@
 // Withdraws a wrongly recorded decision on a plan or charter. The previous edition comes back into force.
 import type {Reader, Tx} from '#core'
 import {conflict} from '#lib'
+import {followPlanEdition} from '../fieldwork/engagement/plan-item.actions.ts'
 import {charters, listCharterReviews, listUnitCharters} from '../planning/charter/audit-charter.store.ts'
 import {
   isLongTermPlanCited,
@@ -61,7 +62,10 @@ export async function withdrawPlanDecision(tx: Tx, id: string, {state, ...why}: 
   const more = {...why, ...(latest.state === 'approved' && {alert: {key: 'audit.alert.planUnapproved'}})}
   await annualPlanEditions.update(tx, latest, {...undecided, state})
   const before = latest.state === 'approved' && earlier.find((each) => each.state === 'superseded')
-  if (before) await annualPlanEditions.update(tx, before, {state: 'approved'})
+  if (before) {
+    await annualPlanEditions.update(tx, before, {state: 'approved'})
+    await followPlanEdition(tx, latest, before)
+  }
   const approval = findEffectivePlanApproval(earlier)
   await annualAuditPlans.change(tx, plan, {...approval, ...(approval.approvedOn === null && unpublished)}, verb, {
     ...more,

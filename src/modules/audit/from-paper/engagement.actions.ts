@@ -1,12 +1,13 @@
 // Records an audit whose fieldwork began before it was entered in Mukda. The usual preconditions are skipped, and the
 // compliance rules check its actual dates and team.
 import {can, type Deps, type Tx} from '#core'
-import {conflict, invalid, invalidField} from '#lib'
+import {conflict, invalid} from '#lib'
 import {logBackdatedActionForAuditors} from '#services/late-entries'
 import {recordSignature, requiredScansField, type SignatureHandler} from '#services/signatures'
 import {field, type VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 import {lockOpenEngagement, recordEngagementStep} from '../fieldwork/engagement/engagement.actions.ts'
+import {listStepDateProblems} from '../fieldwork/engagement/engagement.invariants.ts'
 import {engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../fieldwork/engagement/engagement.ts'
 import {readEngagementWithRelatedRecords} from '../fieldwork/engagement/read-engagement.ts'
@@ -56,10 +57,8 @@ export async function recordFieldworkFromPaper(
   const {unitId} = row
   const lines = (input.procedures ?? '').split('\n').filter((line) => line.trim() !== '')
   const before = (await readEngagementWithRelatedRecords(tx.db, row, tx.today)).procedures
-  const problems = steps.flatMap(([, name]) =>
-    input[name] > tx.today ? buildFieldError(name, 'audit.problem.notYet') : [],
-  )
-  if (startedOn < notifiedOn) problems.push(buildFieldError('startedOn', 'auditPaper.problem.beforeNotice'))
+  const typedIn = Object.fromEntries(steps.map(([, name]) => [name, name]))
+  const problems = listStepDateProblems(tx.today, row, {notifiedOn, programmeApprovedOn, startedOn}, typedIn)
   if (lines.length + before.length === 0) problems.push(buildFieldError('procedures', 'form.required'))
   if ((await visibleAuditor(tx.db, tx.ability, leadId))?.unitId !== unitId)
     problems.push(buildFieldError('leadId', 'form.choiceUnknown'))
@@ -104,9 +103,6 @@ export const fieldworkStartOnPaperHandler: SignatureHandler = {
   async correct(tx, {subjectId}, {doneOn}) {
     const row = await engagements.lockForUpdate(tx, subjectId, 'lead', null)
     if (row.destroyedOn) throw conflict('engagement.problem.over')
-    if (doneOn < (row.notifiedOn ?? doneOn)) throw invalidField('doneOn', 'auditPaper.problem.beforeNotice')
-    const ended = row.fieldworkEndedOn ?? doneOn
-    if (doneOn > ended) throw invalidField('doneOn', 'auditPaper.problem.afterNext', {day: ended})
     await recordEngagementStep(tx, subjectId, 'fieldwork', doneOn, null)
     await engagements.update(tx, row, {startedOn: doneOn})
   },

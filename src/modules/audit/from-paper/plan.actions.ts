@@ -31,6 +31,7 @@ import {annualPlanApprovalKindName, planPath} from '../planning/plan/annual-audi
 import {asksForRiskAssessmentDate, loadAnnualPlanFacts} from '../planning/plan/annual-audit-plan-facts.store.ts'
 import {listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
 import {withCurrentAuditorCount} from '../planning/plan/plan-staff.store.ts'
+import {assertApprovalFits} from '../planning/planning.invariants.ts'
 import {lockRiskAssessment, riskAssessments} from '../planning/risk/risk-assessment.store.ts'
 import {
   findPaperAssessmentDate,
@@ -39,7 +40,7 @@ import {
   unfreezeRiskAssessment,
 } from '../planning/risk/risk-freeze.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
-import {approveFromPaper, assertApprovalDateOrder} from './approval.actions.ts'
+import {approveFromPaper} from './approval.actions.ts'
 import type {PaperRiskAssessmentInput, PlanApprovalInput} from './approval.fields.ts'
 import {findEffectivePlanApproval, withdrawPlanDecision} from './decision-withdrawal.actions.ts'
 import {listCorrectablePlanParts} from './plan-parts.ts'
@@ -120,7 +121,7 @@ export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: 
   const {plan, edition} = await lockDraftAnnualPlan(tx, id, 'propose')
   await assertPlanHasItems(tx.db, edition)
   assertVersionUnchanged(edition, input.version)
-  assertApprovalDateOrder(input.doneOn, edition.id, await listAnnualPlanEditions(tx.db, [id]))
+  assertApprovalFits(edition.id, input.doneOn, await listAnnualPlanEditions(tx.db, [id]))
   if (plan.approvedOn === null) await recordPaperRiskAssessment(tx, deps, plan, edition.id, input)
   const {auditors} = await withCurrentAuditorCount(tx.db, plan, edition)
   const changes = {state: 'proposed', auditors, earlierOn: null, earlierBy: null, earlierLetter: null} as const
@@ -179,8 +180,6 @@ export const annualPlanApprovalOnPaperHandler: SignatureHandler = {
   async correct(tx, entry, facts, deps) {
     const {plan, edition, earlier} = await lockLatestEdition(tx, entry)
     const approval = findEffectivePlanApproval([{...edition, approvedOn: facts.doneOn}, ...earlier])
-    const published = approval.approvedOn === facts.doneOn ? [plan.publishedOn] : []
-    assertApprovalDateOrder(facts.doneOn, edition.id, [edition, ...earlier], published)
     await annualPlanEditions.update(tx, edition, {approvedOn: facts.doneOn})
     await annualAuditPlans.update(tx, plan, approval)
     await correctPriorPaperApproval(tx, deps, entry, facts)

@@ -1,14 +1,14 @@
 // Records an audit that was finished and reported on paper. The scan is its only report, so no approval request or
 // document is created.
 import {can, type Deps, type Tx} from '#core'
-import {conflict, invalid, invalidField} from '#lib'
+import {conflict, invalid} from '#lib'
 import {createApprovalSigningPolicyLoader} from '#services/approvals'
 import {logBackdatedActionForAuditors} from '#services/late-entries'
 import {recordSignature, type SignatureHandler} from '#services/signatures'
 import type {VersionedInput} from '#web'
-import {buildFieldError} from '#web/fields'
 import {buildOnPaperReportSnapshot} from '../fieldwork/engagement/at-report.ts'
 import {lockOpenEngagement, recordEngagementStep} from '../fieldwork/engagement/engagement.actions.ts'
+import {listStepDateProblems} from '../fieldwork/engagement/engagement.invariants.ts'
 import {engagementById, engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {canRecordScannedReport} from '../fieldwork/engagement/gates.ts'
 import {readEngagementWithRelatedRecords} from '../fieldwork/engagement/read-engagement.ts'
@@ -17,9 +17,9 @@ import {engagementReportApprovalKey} from '../fieldwork/report/report.ts'
 import type {auditReportFromPaperFields} from './approval.fields.ts'
 
 const steps = [
-  ['draft-report', 'fieldworkEndedOn', 'startedOn'],
-  ['final-report', 'reportSubmittedOn', 'fieldworkEndedOn'],
-  ['follow-up', 'doneOn', 'reportSubmittedOn'],
+  ['draft-report', 'fieldworkEndedOn'],
+  ['final-report', 'reportSubmittedOn'],
+  ['follow-up', 'doneOn'],
 ] as const
 
 /**
@@ -35,15 +35,16 @@ export async function recordAuditReportFromPaper(
   const row = await lockOpenEngagement(tx, id, 'lead', input.version)
   const file = await readEngagementWithRelatedRecords(tx.db, row, tx.today)
   if (!canRecordScannedReport(file)) throw conflict('auditPaper.problem.reported')
-  const problems = steps.flatMap(([, name, previous]) => {
-    const day = {...row, ...input}[previous]
-    if (input[name] > tx.today) return buildFieldError(name, 'audit.problem.notYet')
-    return day && input[name] < day ? buildFieldError(name, 'engagement.problem.beforeLastStep', {day}) : []
-  })
-  if (problems.length > 0) throw invalid(problems)
-  for (const [state, name] of steps) await recordEngagementStep(tx, id, state, input[name], null)
   const {fieldworkEndedOn, reportSubmittedOn, doneOn} = input
   const days = {fieldworkEndedOn, reportSubmittedOn}
+  const typedIn = {
+    fieldworkEndedOn: 'fieldworkEndedOn',
+    reportSubmittedOn: 'reportSubmittedOn',
+    reportDecidedOn: 'doneOn',
+  }
+  const problems = listStepDateProblems(tx.today, row, {...days, reportDecidedOn: doneOn}, typedIn)
+  if (problems.length > 0) throw invalid(problems)
+  for (const [state, name] of steps) await recordEngagementStep(tx, id, state, input[name], null)
   const atReport = JSON.stringify(buildOnPaperReportSnapshot(file))
   const changes = {...days, reportDecidedOn: doneOn, atReport, state: 'follow-up'} as const
   await engagements.change(tx, row, changes, 'report-noted', {after: {...days, day: doneOn}})
@@ -62,11 +63,6 @@ export const auditReportOnPaperHandler: SignatureHandler = {
   mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),
   async correct(tx, {subjectId}, {doneOn}) {
     const row = await engagements.lockForUpdate(tx, subjectId, 'lead', null)
-    const submitted = row.reportSubmittedOn ?? doneOn
-    if (doneOn < submitted) throw invalidField('doneOn', 'engagement.problem.beforeLastStep', {day: submitted})
-    const sent = (await listReportDistributions(tx.db, subjectId)).map(({sentOn}) => sentOn)
-    const later = [...sent, row.closedOn].find((day) => day !== null && day < doneOn)
-    if (later) throw invalidField('doneOn', 'auditPaper.problem.afterNext', {day: later})
     await recordEngagementStep(tx, subjectId, 'follow-up', doneOn, null)
     await engagements.update(tx, row, {reportDecidedOn: doneOn})
   },

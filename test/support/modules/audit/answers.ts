@@ -28,7 +28,8 @@ export async function setUpFindingResponses(t: ExecutionContext) {
       .execute(),
   )
   const report = `${path}/report`
-  await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  // This is the proposed summary, so it follows the findings that a test adds.
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'ไม่มีข้อตรวจพบ', rating: '', version: '0'})
   const version = async (id: string) => String((await rowOf(id)).version)
   return {
     ...office,

@@ -24,6 +24,7 @@ import {findStatedApprovalDate} from './approval-date.ts'
 import {dateColumnByState} from './correction.ts'
 import {recordEngagementStep} from './engagement.actions.ts'
 import {type EngagementCorrectionInput, engagementCorrectionFields} from './engagement.fields.ts'
+import {listStepDateProblems} from './engagement.invariants.ts'
 import {engagements} from './engagement.store.ts'
 import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementWithRelatedRecords} from './read-engagement.ts'
@@ -55,27 +56,6 @@ export async function loadEngagementCorrectionValues(db: Reader, row: Engagement
   return {values: all, names, approval, sent}
 }
 
-/**
- * The dates of an engagement's stages that must be in chronological order. The work programme's approval date is not
- * included: a late approval may really have happened, so it is accepted and left to the compliance rules.
- */
-const orderedDays = Object.values(dateColumnByState).filter((name) => name !== 'programmeApprovedOn')
-
-function validateStepDates(row: EngagementTable, next: EngagementTable, today: Day): Problem[] {
-  return Object.values(dateColumnByState).flatMap((name) => {
-    const day = next[name]
-    if (day === null || day === row[name]) return []
-    if (day > today) return buildFieldError(name, 'audit.problem.notYet')
-    if (name === 'programmeApprovedOn') return []
-    const at = orderedDays.indexOf(name)
-    const days = orderedDays.map((each) => next[each] ?? day)
-    const earlier = days.slice(0, at).findLast((each) => each > day)
-    if (earlier) return buildFieldError(name, 'engagement.problem.beforeLastStep', {day: earlier})
-    const later = days.slice(at).find((each) => each < day)
-    return later ? buildFieldError(name, 'auditPaper.problem.afterNext', {day: later}) : []
-  })
-}
-
 function validateResponseDates(
   row: EngagementTable,
   next: EngagementTable,
@@ -87,11 +67,10 @@ function validateResponseDates(
   const problems: Problem[] = []
   const [day] = issued.flatMap((each) => [each.respondedOn ?? today, each.lastFollowedUpOn ?? today]).sort()
   if (day && day < draftIssuedOn) problems.push(buildFieldError('draftIssuedOn', 'auditPaper.problem.afterNext', {day}))
-  if (responseDueOn < draftIssuedOn)
-    problems.push(buildFieldError('responseDueOn', 'engagement.problem.dueBeforeIssue'))
   // The agency has relied on the response due date, so the date cannot be brought forward into the past while a
   // response is pending.
-  else if (
+  if (
+    responseDueOn >= draftIssuedOn &&
     responseDueOn < (row.responseDueOn ?? '') &&
     responseDueOn < today &&
     issued.some(({state}) => state === 'issued')
@@ -119,7 +98,11 @@ export const engagementCorrection = engagements.correction({
     const issued = (await listEngagementFindings(tx.db, row.id)).filter(
       ({issuedOn, letterId}) => issuedOn !== null && letterId === null,
     )
-    const problems = [...validateStepDates(row, next, tx.today), ...validateResponseDates(row, next, issued, tx.today)]
+    const typedIn = Object.fromEntries(changed.map((name) => [name, name]))
+    const problems = [
+      ...listStepDateProblems(tx.today, row, changes, typedIn),
+      ...validateResponseDates(row, next, issued, tx.today),
+    ]
     if (problems.length > 0) throw invalid(problems)
     const {reason} = input
     // A new title needs the letter to be drawn again, so the records must still say what the agency received.

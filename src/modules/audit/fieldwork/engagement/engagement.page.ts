@@ -4,7 +4,9 @@ import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {fiscalYearOf, formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, type PageViewerContextWithActor, type Panel} from '#web'
 import type {ApprovalRequestSummary} from '../../paper-refs.ts'
+import {formatDateSpan} from '../../planning/schedule/schedule.page.ts'
 import {newSlotPath} from '../../planning/schedule/slot.ts'
+import {enclosingSpan} from '../../planning/schedule/working-time.ts'
 import {suggestNextEngagementStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {engagementCorrectionMenu} from './correction.ts'
@@ -81,6 +83,7 @@ type EngagementPageData = {
   file: EngagementWithRelatedRecords
   /** The date that Today shows for an outstanding response. A rule or an amended finding can differ from the letter. */
   openResponseDueOn?: string | undefined
+  makeRoom: string | null
   panels: Panel[]
   papers: ApprovalRequestSummary[]
   history: RecordTimeline
@@ -124,7 +127,7 @@ export function engagementPage(read: EngagementPageData, reader: PageViewerConte
     origins: notices.filter(({tone}) => tone === 'info'),
     path: buildProgressSteps(engagement, file, lang, t),
     gate,
-    next: suggestNextEngagementStep(file, Boolean(gate?.go), reader),
+    next: suggestNextEngagementStep(file, {isFree: Boolean(gate?.go), makeRoom: read.makeRoom}, reader),
     objectives: buildObjectiveRows(file, path, works, t),
     addObjective: works ? `${path}/objectives/new` : null,
     plan: (['scope', 'criteria', 'risks'] as const).map((part) => ({
@@ -283,9 +286,11 @@ function buildFactRows({engagement, file: {small}, openResponseDueOn}: Engagemen
   const stated = statedOn && statedOn !== responseDueOn ? t('engagement.fact.letterDueOn', {day: statedOn}) : null
   const dayFact = (key: string, day: string | null, note: string | null = null) =>
     day === null ? [] : [fact(t(`engagement.fact.${key}`), formatDay(day, lang, 'long'), {note})]
+  const scheduled = enclosingSpan(small.slot.flatMap(({fromDay, toDay}) => (fromDay && toDay ? {fromDay, toDay} : [])))
   const hours = small.hours.reduce((sum, {amount}) => sum + (amount ?? 0), 0) / 60
   return [
     fact(t('engagement.fact.agency'), engagement.agencyName),
+    fact(t('engagement.fact.auditDates'), scheduled && formatDateSpan(scheduled, lang)),
     fact(t('engagement.fact.personDays'), t('engagement.fact.days', {count: engagement.personDays}), {
       note: hours > 0 ? t('engagement.fact.hoursUsed', {hours}) : null,
     }),

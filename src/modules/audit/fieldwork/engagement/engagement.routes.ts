@@ -21,6 +21,7 @@ import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
 import {findOpenResponseDueDate} from '../../follow-up/finding/step/step.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {visibleAuditors} from '../../planning/auditor/auditor.store.ts'
+import {findPathToMakeRoom} from '../../planning/schedule/proposal/proposal.offers.ts'
 import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {
   addObjective,
@@ -263,6 +264,7 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
     engagement,
     file,
     openResponseDueOn,
+    makeRoom: await findPathToMakeRoom(deps.db, file, reader),
     panels: beside,
     papers: listEngagementApprovalRequests(file),
     history,

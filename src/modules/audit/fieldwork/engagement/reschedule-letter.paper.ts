@@ -37,6 +37,8 @@ export async function compareScheduledAndNotifiedDates(db: Reader, engagement: E
   const edition = last ? Object.keys(periods).indexOf(last.id) + 1 : null
   return {
     period,
+    /** The dates as the last letter states them. */
+    notified: (last ? periods[last.id] : notice.period) ?? null,
     periods,
     last,
     edition,

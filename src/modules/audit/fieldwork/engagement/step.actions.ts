@@ -4,7 +4,7 @@
 // an engagement applies the same checks.
 
 import type {Deps, NewEvent, ReasonOnlyInput, Tx} from '#core'
-import {conflict, invalidField, orNotFound, Refusal} from '#lib'
+import {conflict, invalid, invalidField, orNotFound, Refusal} from '#lib'
 import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {withdrawPaperEntries} from '#services/signatures'
 import type {Day} from '#thai'
@@ -19,13 +19,15 @@ import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {auditDocumentDistributions, listDistributions} from '../report/report.store.ts'
 import {backdateFirstTeam} from '../team/join-team.ts'
 import {buildEngagementEventSubject} from './authorship.ts'
-import {columnsClearedOnWithdrawal, deriveStateFromDates} from './correction.ts'
+import {columnsClearedOnWithdrawal, dateColumnByState, deriveStateFromDates} from './correction.ts'
 import {assertPlanItemHasNoEngagement, lockOpenEngagement, recordEngagementStep} from './engagement.actions.ts'
+import {listStepDateProblems} from './engagement.invariants.ts'
 import {engagementById, engagements} from './engagement.store.ts'
 import {
   type EngagementBlocker,
   engagementLineageId,
   engagementStateSequence,
+  hasReachedState,
   nextEngagementState,
   stepDateColumns,
 } from './engagement.ts'
@@ -34,7 +36,7 @@ import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementWithRelatedRecords} from './read-engagement.ts'
 import {compareScheduledAndNotifiedDates, rescheduleLetter} from './reschedule-letter.paper.ts'
 import {defaultResponseDueDate} from './response-deadline.ts'
-import type {EngagementState, EngagementTable} from './tables.ts'
+import type {EngagementTable} from './tables.ts'
 
 /**
  * Builds the refusal for a blocked step. It names only the first unmet condition, and the engagement's page lists them
@@ -56,22 +58,19 @@ export const buildEngagementBlockedRefusal = (blocks: EngagementBlocker[]): Refu
 export async function advanceEngagement(
   tx: Tx,
   engagement: EngagementTable,
-  to: EngagementState,
+  to: keyof typeof dateColumnByState,
   onDay: Day,
   changes: Partial<EngagementTable> = {},
-  more: {letter?: string} = {},
+  {dateField = 'onDay', ...more}: {letter?: string; dateField?: string} = {},
 ): Promise<void> {
-  if (nextEngagementState(engagement) !== to) throw conflict('engagement.problem.notNext')
-  if (onDay > tx.today) throw invalidField('onDay', 'audit.problem.notYet')
+  // Dates are checked first, so that a combined form shows their errors with those of an earlier step that failed.
+  const problems = listStepDateProblems(tx.today, engagement, changes, {[dateColumnByState[to]]: dateField})
+  const isNext = nextEngagementState(engagement) === to
+  if (problems.length > 0 && (isNext || !hasReachedState(engagement, to))) throw invalid(problems)
+  if (!isNext) throw conflict('engagement.problem.notNext')
   // Independence is checked as of the start date, which this step may be setting.
   const starting = {...engagement, startedOn: changes.startedOn ?? engagement.startedOn}
   const file = await readEngagementWithRelatedRecords(tx.db, starting, tx.today)
-  // Compare with the dates of the earlier steps, not with when they were entered, because an engagement may be recorded
-  // afterwards. A programme may really have been approved after the start, which is left to the compliance rules.
-  const last = getLatestEngagementStageDate(
-    to === 'fieldwork' ? {...engagement, programmeApprovedOn: null} : engagement,
-  )
-  if (last !== null && onDay < last) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day: last})
   const blocks = listEngagementBlockers(to, file, tx.today)
   if (blocks.length > 0) throw buildEngagementBlockedRefusal(blocks)
   await recordEngagementStep(tx, engagement.id, to, onDay, null)
@@ -96,14 +95,6 @@ export async function revertReportSubmission(
   const changes = {state: to, reportSubmittedOn: null, atReport: null}
   await engagements.change(tx, engagement, changes, 'report-returned', text === null ? {} : {reason: text})
 }
-
-/** Returns the date of the engagement's latest step, or null if no step has been taken. */
-export const getLatestEngagementStageDate = (of: EngagementTable): Day | null =>
-  stepDateColumns
-    .map((name) => of[name])
-    .filter((day) => day !== null)
-    .sort()
-    .at(-1) ?? null
 
 /**
  * Cancels an engagement before its report, with a reason. All work is kept.
@@ -266,7 +257,6 @@ export async function issueDraftReport(
   const row = await lockOpenEngagement(tx, id, 'lead', version)
   const responseDueOn = typedDueOn ?? (await defaultResponseDueDate(deps, tx.db, onDay))
   if (!responseDueOn) throw invalidField('responseDueOn', 'form.required')
-  if (responseDueOn < onDay) throw invalidField('responseDueOn', 'engagement.problem.dueBeforeIssue')
   await advanceEngagement(tx, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
   await issueFindings(tx, row, onDay)
   await recordLetterToAuditee(tx, row, 'draft-report', letter, onDay)

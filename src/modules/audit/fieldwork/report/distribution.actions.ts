@@ -4,6 +4,7 @@ import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/doc
 import {revertFindingsToDraft} from '../../follow-up/finding/draft/draft.actions.ts'
 import {listAllEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {buildEngagementEventSubject} from '../engagement/authorship.ts'
+import {engagementDateOrder} from '../engagement/engagement.invariants.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import type {DistributionTable, EngagementTable} from '../engagement/tables.ts'
@@ -41,8 +42,7 @@ export async function recordDistribution(
     (isEngagementClosedOrCancelled(engagement) && documentKind !== 'follow-up-report')
   )
     throw conflict('distribution.problem.over')
-  const since = documentIssueDate(engagement, documentKind)
-  if (since === null) throw conflict('distribution.problem.notIssued')
+  if (documentIssueDate(engagement, documentKind) === null) throw conflict('distribution.problem.notIssued')
   const recipients = listDistinctRecipients(input)
   const problems: Problem[] = []
   if (recipients.length === 0) problems.push({field: 'others', message: {key: 'distribution.problem.nobody'}})
@@ -53,8 +53,8 @@ export async function recordDistribution(
       message: {key: 'form.lineTooLong', values: {line: long.slice(0, 30), max: maxRecipientLength}},
     })
   if (input.sentOn > tx.today) problems.push({field: 'sentOn', message: {key: 'audit.problem.notYet'}})
-  else if (input.sentOn < since)
-    problems.push({field: 'sentOn', message: {key: 'distribution.problem.beforeIssue', values: {day: since}}})
+  const letters = [{paper: documentKind, sentOn: input.sentOn}]
+  problems.push(...engagementDateOrder.listProblems(tx.today, {...engagement, letters}, engagement))
   if (problems.length > 0) throw invalid(problems)
   const {letter, sentOn, way} = input
   const before = await findReportSentToAgency(tx.db, id)

@@ -35,12 +35,14 @@ import {buildControlGapReportSection} from '../matrix/matrix.paper.ts'
 import {parseStoredSample} from '../paper/sample.ts'
 import {parseAttachedLedgerResults} from '../paper/working-paper.ts'
 import {addFindingStatusToOrders, calculateOrderEffectOnFinding} from './order.ts'
-import {listLedgerSamples, listReportOrders, listWorkingPaperSamples, type ReportOrderRow} from './report.store.ts'
+import {listLedgerSamples, listWorkingPaperSamples, type ReportOrderRow} from './report.store.ts'
 import {engagementReportApprovalKey} from './report.ts'
 
 const t = translator('th')
 
-type Report = Pick<EngagementReportTable, 'id' | 'summary' | 'rating' | 'disclosure' | 'edition' | 'state'>
+type Report = Pick<EngagementReportTable, 'summary' | 'rating' | 'disclosure' | 'edition' | 'state'> & {
+  orders: ReportOrderRow[]
+}
 
 const defaultReportWording = `
   หน่วยงานตรวจสอบภายในได้{งานที่ปฏิบัติ} ของ{หน่วยรับตรวจ} แล้วเสร็จ ขอรายงานผลการตรวจสอบดังนี้
@@ -66,7 +68,7 @@ export async function buildEngagementReportBody(
   const {engagement} = file
   const agency = (await engagementById(db, engagement.id))?.agencyName ?? ''
   if (isConsulting(engagement)) return adviceBody(file, agency, report, on)
-  const orders = await listReportOrders(db, report.id)
+  const {orders} = report
   const findings = await Array.fromAsync(await listEngagementFindings(db, engagement.id), async (row) => {
     const dueOn = (await calculateOrderEffectOnFinding(db, row, orders, on))?.dueOn ?? row.dueOn
     return {...row, dueOn, isProposedDay: dueOn !== row.dueOn}

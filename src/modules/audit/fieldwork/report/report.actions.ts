@@ -1,11 +1,12 @@
 import {assertVersionUnchanged, type Deps, type Tx} from '#core'
-import {conflict, invalidField, notFound, pluckIds} from '#lib'
+import {conflict, invalidField, newId, notFound, pluckIds} from '#lib'
 import {
   type ApprovalResult,
   type ApprovalSubmissionInput,
   listRecordDecisions,
   submitForApproval,
 } from '#services/approvals'
+import type {ProposalAnswers} from '#services/proposed-texts'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
@@ -21,12 +22,7 @@ import {engagements} from '../engagement/engagement.store.ts'
 import {isConsulting, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
 import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
-import {
-  advanceEngagement,
-  buildEngagementBlockedRefusal,
-  getLatestEngagementStageDate,
-  revertReportSubmission,
-} from '../engagement/step.actions.ts'
+import {advanceEngagement, buildEngagementBlockedRefusal, revertReportSubmission} from '../engagement/step.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {requireTeamMember} from '../team/team.ts'
 import {applyGovernorOrdersToFindings, revertGovernorOrdersOnFindings} from './order.actions.ts'
@@ -38,6 +34,7 @@ import {
   listReportOrders,
   ordersOnAuditReports,
 } from './report.store.ts'
+import {buildUnsavedReport, freezeReportTexts, orderTexts, reportTexts, resolveOrder} from './report.texts.ts'
 import {
   buildReviewMethodDisclosure,
   engagementReportApprovalKey,
@@ -61,18 +58,22 @@ async function lockDraftReport(tx: Tx, engagementId: string, action: 'work' | 'p
 }
 
 /** Saves the text of the report. The first time, this creates its first edition. */
-export async function saveEngagementReport(tx: Tx, engagementId: string, input: EngagementReportInput): Promise<void> {
+export async function saveEngagementReport(
+  tx: Tx,
+  engagementId: string,
+  input: EngagementReportInput,
+  answers?: ProposalAnswers,
+): Promise<void> {
   const {engagement, report} = await lockDraftReport(tx, engagementId, 'work')
-  const {summary, rating, version} = input
+  const {rating, version} = input
   const ratings = await readSetting(tx.db, 'audit.ratings', tx.today)
   if (rating !== null && !ratings.includes(rating) && rating !== report?.rating)
     throw invalidField('rating', 'form.choiceUnknown')
-  if (report) {
-    assertVersionUnchanged(report, version)
-    return engagementReports.change(tx, report, {summary, rating}, 'report-written')
-  }
-  const first = {engagementId, unitId: engagement.unitId, edition: 1, summary, rating, state: 'draft'} as const
-  await engagementReports.add(tx, first, 'report-written')
+  if (report) assertVersionUnchanged(report, version)
+  const row = report ?? {...buildUnsavedReport(engagement), id: newId()}
+  const summary = (await reportTexts.save(tx, null, row, {summary: input.summary}, answers)).summary ?? ''
+  if (report) return engagementReports.change(tx, report, {summary, rating}, 'report-written')
+  await engagementReports.add(tx, {...row, summary, rating}, 'report-written', {}, row.id)
 }
 
 /**
@@ -90,6 +91,7 @@ export async function saveOrderProposedInReport(
   engagementId: string,
   {findings, ...input}: OrderOnReportInput,
   orderId: string | null,
+  answers?: ProposalAnswers,
 ) {
   const {engagement, report} = await requireDraftReport(tx, engagementId)
   const agency = (await listAuditableAgencies(tx.db)).find(({id}) => id === input.agencyId)
@@ -101,25 +103,43 @@ export async function saveOrderProposedInReport(
     throw invalidField('agencyId', 'audit.problem.agencyClosed')
   const {id: reportId} = report
   const before = orderId === null ? null : await ordersOnAuditReports.locked(tx, orderId, null, {reportId})
-  // A due date in the past is normally rejected. When a decided report is amended, an unchanged date is accepted, so
-  // that an overdue order can be reworded without extending its deadline.
-  const isKept = engagement.reportDecidedOn !== null && input.byWhen === before?.byWhen
-  if (input.byWhen !== null && input.byWhen < tx.today && !isKept) throw invalidField('byWhen', 'report.problem.past')
+  const draft = {id: orderId ?? newId(), reportId, engagementId, today: tx.today}
+  const shown = before && (await resolveOrder(tx.db, {...before, ...draft}))
   const ticked = {...input, findingIds: findings.length > 0 ? JSON.stringify(findings) : null}
   const about = found.filter((finding) => isOrderAboutFinding(ticked, finding))
   if (about.length < findings.length) throw invalidField('findings', 'report.problem.otherAgency')
-  const order = {...input, findingIds: JSON.stringify(pluckIds(about))}
-  const after = {orderedFindings: about.map(({number}) => number).join(', ') || null}
+  // An order keeps naming its withdrawn findings until others are ticked. Answers about the former findings lapse then.
+  const isSame = before?.findingIds && found.every((it) => about.includes(it) === before.findingIds?.includes(it.id))
+  const findingIds = isSame ? before.findingIds : JSON.stringify(pluckIds(about))
+  const position = before?.position ?? ((await listReportOrders(tx.db, reportId)).at(-1)?.position ?? 0) + 1
+  const row = {
+    what: '',
+    byWhen: null,
+    writtenDay: null,
+    ...before,
+    ...draft,
+    ...{agencyId: agency.id, position, findingIds},
+  }
+  const {what, byWhen} = await orderTexts.save(tx, null, row, input, before && !isSame ? {} : answers)
+  const order = {agencyId: agency.id, what: what ?? '', byWhen, findingIds}
+  const saved = await resolveOrder(tx.db, {...row, ...order})
+  // A due date in the past is normally rejected. When a decided report is amended, an unchanged date is accepted, so
+  // that an overdue order can be reworded without extending its deadline.
+  const isKept = engagement.reportDecidedOn !== null && saved.byWhen === shown?.byWhen
+  if (saved.byWhen !== null && saved.byWhen < tx.today && !isKept) throw invalidField('byWhen', 'report.problem.past')
+  const orderedFindings = about.map(({number}) => number).join(', ') || null
+  const after = {orderedFindings, what: saved.what, byWhen: saved.byWhen}
   const its = {subjectId: engagementId, unitId: engagement.unitId, after}
-  if (before) return ordersOnAuditReports.change(tx, before, order, 'order-changed', its)
-  const position = ((await listReportOrders(tx.db, reportId)).at(-1)?.position ?? 0) + 1
-  await ordersOnAuditReports.add(tx, {reportId, position, ...order}, 'order-added', its)
+  if (shown) return ordersOnAuditReports.change(tx, shown, order, 'order-changed', its)
+  await ordersOnAuditReports.add(tx, {reportId, position, ...order}, 'order-added', its, row.id)
 }
 
 export async function removeReportOrder(tx: Tx, engagementId: string, orderId: string): Promise<void> {
   const {engagement, report} = await requireDraftReport(tx, engagementId)
   const order = await ordersOnAuditReports.locked(tx, orderId, null, {reportId: report.id})
-  await ordersOnAuditReports.remove(tx, order, 'order-removed', {subjectId: engagementId, unitId: engagement.unitId})
+  const {what, byWhen} = await resolveOrder(tx.db, {...order, engagementId, today: tx.today})
+  const event = {subjectId: engagementId, unitId: engagement.unitId}
+  await ordersOnAuditReports.remove(tx, {...order, what, byWhen}, 'order-removed', event)
 }
 
 /**
@@ -139,29 +159,21 @@ export async function proposeEngagementReport(
   const day = submittedOn ?? tx.today
   if (day > tx.today) throw invalidField('submittedOn', 'audit.problem.notYet')
   const file = await readEngagementWithRelatedRecords(tx.db, engagement, tx.today)
+  const blocks = listEngagementBlockers('final-report', file, tx.today)
+  if (blocks.length > 0) throw buildEngagementBlockedRefusal(blocks)
   const disclosure = buildReviewMethodDisclosure(file)
   await markResponsesIncludedInReport(tx, engagement)
-  const body = await buildEngagementReportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, day)
+  const changes = {summary: await freezeReportTexts(tx, report), disclosure, state: 'proposed'} as const
+  const orders = await listReportOrders(tx.db, report.id)
+  const body = await buildEngagementReportBody(tx.db, file, {...report, ...changes, orders}, day)
   const document = await applyOfficeTemplateEdits(tx.db, body, engagementId)
-  await engagementReports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
-  // An amended report must pass the same checks as the first one. The engagement's submission date and compliance
-  // snapshot are not updated, so compliance rules continue to judge the first submission.
-  if (engagement.reportDecidedOn !== null) {
-    const blocks = listEngagementBlockers('final-report', file, tx.today)
-    if (blocks.length > 0) throw buildEngagementBlockedRefusal(blocks)
-  } else {
-    const previous = getLatestEngagementStageDate(engagement) ?? day
-    if (day < previous) throw invalidField('submittedOn', 'engagement.problem.beforeLastStep', {day: previous})
-    await advanceEngagement(tx, engagement, 'final-report', day, {
-      reportSubmittedOn: day,
-      atReport: JSON.stringify(
-        buildReportComplianceSnapshot({
-          ...file,
-          objectives: file.small.objective.length,
-          disclosed: disclosure !== null,
-        }),
-      ),
-    })
+  await engagementReports.update(tx, report, {...changes, document: JSON.stringify(document)})
+  // An amended report does not update the engagement's submission date and compliance snapshot, so compliance rules
+  // continue to judge the first submission.
+  if (engagement.reportDecidedOn === null) {
+    const snapshot = {...file, objectives: file.small.objective.length, disclosed: disclosure !== null}
+    const submitted = {reportSubmittedOn: day, atReport: JSON.stringify(buildReportComplianceSnapshot(snapshot))}
+    await advanceEngagement(tx, engagement, 'final-report', day, submitted, {dateField: 'submittedOn'})
   }
   const decisionId = await submitForApproval(tx, deps, {
     matter: engagementReportApprovalKey,
@@ -202,13 +214,10 @@ export async function applyEngagementReportOutcome(tx: Tx, engagementId: string,
 /**
  * Corrects the date on which an audit report was submitted. Does nothing for an amended report, because the engagement
  * keeps the first report's date.
- * @throws Refusal invalid at `proposedOn`
  */
 export async function correctReportSubmissionDate(tx: Tx, id: string, reportSubmittedOn: Day): Promise<void> {
   const engagement = await engagements.locked(tx, id, null)
   if (engagement.reportDecidedOn !== null) return
-  const day = getLatestEngagementStageDate({...engagement, reportSubmittedOn: null})
-  if (day && reportSubmittedOn < day) throw invalidField('proposedOn', 'engagement.problem.beforeLastStep', {day})
   await recordEngagementStep(tx, id, 'final-report', reportSubmittedOn, null)
   await engagements.change(tx, engagement, {reportSubmittedOn}, 'corrected')
 }
@@ -236,7 +245,7 @@ async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void>
   const next = {engagementId, unitId, edition: edition + 1, summary, rating, state: 'draft'} as const
   const {id: reportId} = await engagementReports.insert(tx, next)
   const currentOrders = await listReportOrders(tx.db, report.id)
-  await ordersOnAuditReports.insertAll(
+  const ids = await ordersOnAuditReports.insertAll(
     tx,
     currentOrders.map(({position, agencyId, what, byWhen, writtenDay, findingIds}) => ({
       reportId,
@@ -247,6 +256,8 @@ async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void>
       findingIds,
     })),
   )
+  await reportTexts.copyBases(tx, report.id, reportId)
+  for (const [at, {id}] of currentOrders.entries()) await orderTexts.copyBases(tx, id, ids[at] ?? '')
 }
 
 /**

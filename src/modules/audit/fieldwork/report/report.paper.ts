@@ -3,7 +3,7 @@
 import type {Reader} from '#core'
 import {type ApprovalKind, type ApprovalRequest, assessDutyWaiverConflictOfInterest} from '#services/approvals'
 import {readDocumentBody} from '#services/documents'
-import {bangkokDay} from '#thai'
+import {bangkokDay, type Day} from '#thai'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
 import {defineAuditMemorandum} from '../../memorandum.ts'
 import {loadAuditUnitNames} from '../../planning/auditor/auditor.store.ts'
@@ -18,7 +18,8 @@ import {
   proposeEngagementReport,
   reopenEngagementReport,
 } from './report.actions.ts'
-import {listEngagementReports, listReportOrders} from './report.store.ts'
+import {listEngagementReports} from './report.store.ts'
+import {resolveReport} from './report.texts.ts'
 import {
   buildReviewMethodDisclosure,
   engagementReportApprovalKey,
@@ -35,7 +36,7 @@ export const engagementReportMemo = defineAuditMemorandum({
   namesProposer: true,
   back: engagementReportPath,
   hasPaperForm: true,
-  draw: (db, id) => drawReport(db, id),
+  draw: drawReport,
   async requireProposer(db, caller, id, deps) {
     const {unitId} = await requireEngagementAuthor(deps, db, caller, id, 'propose')
     const [latest] = await listEngagementReports(db, id)
@@ -49,7 +50,7 @@ export const engagementReportApproval: ApprovalKind = {
   subject: 'Engagement',
   routes: [governorApprovalRoute, deputyApprovalRoute],
   href: engagementReportPath,
-  draw: drawReport,
+  draw: (db, id) => drawReport(db, id),
   summarise: summariseReport,
   printed: engagementReportMemo,
   requireAuthor: engagementReportMemo.requireAuthor,
@@ -68,7 +69,7 @@ export const engagementReportApproval: ApprovalKind = {
  * Builds the approval request for the report's latest version, from its frozen text if it was submitted, or else from
  * the current records.
  */
-async function drawReport(db: Reader, engagementId: string): Promise<ApprovalRequest | null> {
+async function drawReport(db: Reader, engagementId: string, today?: Day): Promise<ApprovalRequest | null> {
   const engagement = await engagementById(db, engagementId)
   const [report] = await listEngagementReports(db, engagementId)
   if (!engagement || !report || isReportedOnPaper(engagement)) return null
@@ -79,13 +80,16 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
     engagement,
     engagement.startedOn ?? bangkokDay(engagement.recordedAt),
   )
-  const draft = {...report, disclosure: buildReviewMethodDisclosure(file)}
+  const draft = {
+    ...(await resolveReport(db, report, today ?? bangkokDay(report.recordedAt))),
+    disclosure: buildReviewMethodDisclosure(file),
+  }
   return {
     unitId: engagement.unitId,
     unitName,
     title: `${reportTitle(engagement)}${more}`,
     amount: null,
-    asks: (await listReportOrders(db, report.id)).length > 0 ? 'orders' : 'information',
+    asks: draft.orders.length > 0 ? 'orders' : 'information',
     ...(report.document
       ? {document: readDocumentBody(report.document)}
       : await buildEngagementReportBody(db, file, draft, null)),

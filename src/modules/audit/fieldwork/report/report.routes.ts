@@ -16,6 +16,7 @@ import {
   showIssuedDocument,
   signerNote,
 } from '#services/documents'
+import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
@@ -67,7 +68,8 @@ import {
 } from './report.fields.ts'
 import {engagementReportPage, reportParentCrumbs, scannedReportPage} from './report.page.ts'
 import {engagementReportApproval, engagementReportMemo} from './report.paper.ts'
-import {listEngagementReports, listReportOrders} from './report.store.ts'
+import {listEngagementReports} from './report.store.ts'
+import {buildUnsavedReport, listDraftOrders, orderTexts, reportTexts, resolveReport} from './report.texts.ts'
 import {draftOrderFromFinding, engagementReportPath, isOrderAboutFinding, isReportDecided} from './report.ts'
 import {listChangesSinceDecision, listChangesSinceReport} from './report-since.page.ts'
 
@@ -106,6 +108,9 @@ export function engagementReportRoutes(router: Routes, deps: Deps): void {
       return {rating: {options: buildOfficeDefinedOptions(ratings, engagement.report?.rating)}}
     },
     merges: true,
+    proposes: createFormProposals(deps, reportTexts, {
+      rowOf: (it: EngagementWithReport) => it.report ?? buildUnsavedReport(it),
+    }),
     values: ({report}) => report,
     version: ({report}) => report?.version ?? 0,
     page,
@@ -114,11 +119,18 @@ export function engagementReportRoutes(router: Routes, deps: Deps): void {
       const theirs = shown.state.detail.theirs as EngagementReportTable | undefined
       return {
         ...(await shown.page()),
-        theirs: theirs && !shown.state.merge ? textsOf(theirs, translatorFor(ctx)) : null,
+        theirs:
+          theirs && !shown.state.merge
+            ? textsOf(await resolveReport(deps.db, theirs, deps.clock.today()), translatorFor(ctx))
+            : null,
       }
     },
-    run: (tx, {id}, input, {version}) => saveEngagementReport(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version, ctx}) =>
+      saveEngagementReport(tx, id, {...input, version}, readProposalAnswers(ctx)),
     flash: 'report.said.written',
+  })
+  const orderProposals = createFormProposals(deps, orderTexts, {
+    rowOf: ({order}: Awaited<ReturnType<typeof loadWithOrder>>) => orNotFound(order),
   })
   for (const [name, path, postTo] of [
     ['order', 'orders/new', 'orders'],
@@ -142,10 +154,12 @@ export function engagementReportRoutes(router: Routes, deps: Deps): void {
           options: agencyOptions(await listAuditableAgencies(deps.db), order?.agencyId ?? agencyId),
         },
       }),
+      ...(name === 'orderEdit' && {proposes: orderProposals}),
       values: ({order, agencyId}) => order ?? {agencyId},
-      suggest: ({id, report, order}) => (report && !order ? suggestNextOrder(deps, id, report.id) : null),
+      suggest: ({id, report, order}) => (report && !order ? suggestNextOrder(deps, id, report) : null),
       page,
-      run: (tx, {id}, input, {ctx}) => saveOrderProposedInReport(tx, id, input, ctx.params.order ?? null),
+      run: (tx, {id}, input, {ctx}) =>
+        saveOrderProposedInReport(tx, id, input, ctx.params.order ?? null, readProposalAnswers(ctx)),
       flash: 'report.said.order',
     })
   form('writtenDay', {
@@ -184,10 +198,20 @@ export function engagementReportRoutes(router: Routes, deps: Deps): void {
     path: `${reportRoute}/proposal`,
     load: (ctx) => loadWithReport(ctx, deps, 'propose'),
     ...proposal,
+    elsewhere: ({report}) => findTextToReview(deps, report),
     fields: {route: proposal.fields.route, note: proposal.fields.note, submittedOn: reportSubmittedOnField},
     run: (tx, {id}, input) => proposeEngagementReport(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
+}
+
+/** Finds the form of the first edited text whose findings have changed. */
+async function findTextToReview(deps: Deps, report: EngagementReportTable | undefined) {
+  if (report?.state !== 'draft') return null
+  let form = await reportTexts.findFormToReview(deps, report)
+  for (const order of await listDraftOrders(deps.db, report, deps.clock.today()))
+    form ??= await orderTexts.findFormToReview(deps, order)
+  return form
 }
 
 const textsOf = ({summary, rating}: EngagementReportTable, t: Translate) => [
@@ -205,7 +229,9 @@ async function loadWithReport(ctx: Ctx, deps: Deps, action: Action<'Engagement'>
 async function loadWithOrder(ctx: Ctx, deps: Deps, action: Action<'Engagement'> = 'work') {
   const engagement = await loadWithReport(ctx, deps, action)
   if (!engagement.report || !ctx.params.order) return {...engagement, order: null}
-  const order = (await listReportOrders(deps.db, engagement.report.id)).find(({id}) => id === ctx.params.order)
+  const order = (await listDraftOrders(deps.db, engagement.report, deps.clock.today())).find(
+    ({id}) => id === ctx.params.order,
+  )
   if (!order) throw notFound()
   return {...engagement, order}
 }
@@ -219,8 +245,8 @@ async function findingChoices({db}: Deps, engagementId: string, t: Translate) {
 }
 
 /** Suggests an order for the first open finding that has a recommendation but no order yet. */
-async function suggestNextOrder({db, clock}: Deps, engagementId: string, reportId: string) {
-  const orders = await listReportOrders(db, reportId)
+async function suggestNextOrder({db, clock}: Deps, engagementId: string, report: EngagementReportTable) {
+  const {orders} = await resolveReport(db, report, clock.today())
   const finding = (await listEngagementFindings(db, engagementId))
     .filter(isFindingInFollowUp)
     .find((row) => row.recommendation && !orders.some((order) => isOrderAboutFinding(order, row)))
@@ -248,12 +274,13 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const today = deps.clock.today()
   const file = await readEngagementWithRelatedRecords(db, engagement, today)
-  const reports = await listEngagementReports(db, engagement.id)
+  const [latest, ...earlier] = await listEngagementReports(db, engagement.id)
+  const report = latest && (await resolveReport(db, latest, today))
   const read = {
     engagement,
     file,
-    reports,
-    orders: reports[0] ? await listReportOrders(db, reports[0].id) : [],
+    reports: report ? [report, ...earlier] : [],
+    orders: report?.orders ?? [],
     names: await agenciesById(db),
     severities: await loadSeverityLevels(db, today),
     blocks: listEngagementBlockers('final-report', file, today),

@@ -25,9 +25,9 @@ export function draftOrderFromFinding(finding: FindingTable, response: FindingRe
 }
 
 /** Proposes a report's summary in Thai, from the titles of its findings. */
-export const proposeReportSummary = (findings: readonly Pick<FindingTable, 'number' | 'title'>[]): string | null =>
+export const proposeReportSummary = (findings: readonly Pick<FindingTable, 'number' | 'title'>[]): string =>
   findings.length === 0
-    ? null
+    ? 'ไม่มีข้อตรวจพบ'
     : [`มีข้อตรวจพบ ${findings.length} เรื่อง ดังนี้`, ...findings.map(({number, title}) => `${number}. ${title}`)].join('\n')
 
 /**

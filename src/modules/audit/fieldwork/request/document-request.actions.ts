@@ -1,5 +1,5 @@
 import {assertVersionUnchanged, type ReasonOnlyInput, type Tx} from '#core'
-import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
+import {conflict, invalidField, orNotFound} from '#lib'
 import {type AttachResult, attachUploads} from '#services/files'
 import {removeScans} from '#services/signatures'
 import type {Upload} from '#web'
@@ -31,13 +31,9 @@ async function lockEngagementForRequests(tx: Tx, engagementId: string): Promise<
  * @returns the number of requests
  */
 export async function requestDocuments(tx: Tx, engagementId: string, params: DocumentRequestsInput): Promise<number> {
-  const {agencyId, unitId, provinceId, notifiedOn} = await lockEngagementForRequests(tx, engagementId)
+  const {agencyId, unitId, provinceId} = await lockEngagementForRequests(tx, engagementId)
   const {what, letter, askedOn, dueOn} = params
-  const problems: Problem[] = []
-  if (askedOn > tx.today) problems.push({field: 'askedOn', message: {key: 'audit.problem.notYet'}})
-  if (notifiedOn !== null && askedOn < notifiedOn)
-    problems.push({field: 'askedOn', message: {key: 'auditee.problem.beforeNotice', values: {day: notifiedOn}}})
-  if (problems.length > 0) throw invalid(problems)
+  if (askedOn > tx.today) throw invalidField('askedOn', 'audit.problem.notYet')
   const lines = splitRequestLines(what)
   const shared = {letter, askedOn, dueOn, agencyId, engagementId, unitId, provinceId}
   await documentRequests.addAll(
@@ -72,7 +68,6 @@ export async function recordDelivery(tx: Tx, engagementId: string, id: string, {
   const row = await lockPendingRequest(tx, engagementId, id, version)
   const {deliveredOn, deliveredByName, note} = input
   if (deliveredOn > tx.today) throw invalidField('deliveredOn', 'audit.problem.notYet')
-  if (deliveredOn < row.askedOn) throw invalidField('deliveredOn', 'auditee.problem.beforeAsked', {day: row.askedOn})
   await documentRequests.change(tx, row, {deliveredOn, deliveredByName, deliveryNote: note}, 'delivery-recorded')
 }
 

@@ -34,6 +34,7 @@ import {
   withPapersReviewed,
 } from './paper-reviews.ts'
 import {
+  askAboutUnsavedTexts,
   assertCombinedVersionUnchanged,
   buildDraftDocumentLinks,
   calculateCombinedVersion,
@@ -150,6 +151,7 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
         issue && value === null ? buildFieldError(name, 'form.required') : [],
       ),
     ],
+    questions: async (_, {issue, letter}) => askAboutUnsavedTexts([!issue && letter]),
     part: signedDocumentPart<Awaited<ReturnType<typeof common.load>>>(deps, draftReportLetter, {
       day: 'onDay',
       number: 'letter',

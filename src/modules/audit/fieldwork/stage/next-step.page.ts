@@ -28,6 +28,7 @@ const reportBlocks = ['repliesMissing', 'objectivesUnconcluded', 'noConclusion',
  */
 const blockersResolvedByStep: Record<string, string[]> = {
   preparation: ['noObjectives', 'noScope', 'noLead'],
+  makeRoom: ['noObjectives', 'noScope', 'noLead'],
   procedure: ['noProcedures', 'programmeNotReviewed'],
   programmeReview: ['programmeNotReviewed'],
   results: ['proceduresOpen'],
@@ -56,7 +57,7 @@ export function listRemainingBlockers(
  * it begins with a slash.
  */
 type Step = {name: string; path: string}
-type StepContext = PageViewerContextWithActor & {leads: boolean; isFree: boolean}
+type StepContext = PageViewerContextWithActor & {leads: boolean; isFree: boolean; makeRoom: string | null}
 
 const stepIf = (condition: unknown, name: string, path: string): Step[] => (condition ? [{name, path}] : [])
 
@@ -117,6 +118,7 @@ function responseSteps({engagement, findings}: EngagementWithRelatedRecords, {to
 function preparationSteps(file: EngagementWithRelatedRecords, context: StepContext): Step[] {
   const isPrepared = listEngagementBlockers('notified', file, context.today).length === 0
   return [
+    ...stepIf(context.makeRoom, 'makeRoom', context.makeRoom ?? ''),
     ...stepIf(context.leads, 'preparation', 'preparation'),
     ...stepIf(context.leads && isPrepared, 'noticeDraft', 'notice/print'),
     ...(isPrepared && !isConsulting(file.engagement) ? programmeSteps(file, context) : []),
@@ -144,17 +146,17 @@ const stepsByState: Partial<
 
 /**
  * Builds the user's suggested next step, or returns null if only the standard button for the next status applies.
- * `isFree` is true if the user could advance the engagement now.
+ * `isFree` is true if the user could advance the engagement now. `makeRoom` is the path that reschedules other audits.
  */
 export function suggestNextEngagementStep(
   file: EngagementWithRelatedRecords,
-  isFree: boolean,
+  {isFree, makeRoom}: Pick<StepContext, 'isFree' | 'makeRoom'>,
   reader: PageViewerContextWithActor,
 ) {
   const {engagement} = file
   const {ability, today, t} = reader
   if (!canWorkOnEngagement(file, reader) || (isConsulting(engagement) && engagement.state !== 'planned')) return null
-  const context = {...reader, leads: can(ability, 'lead', 'Engagement', engagement), isFree}
+  const context = {...reader, leads: can(ability, 'lead', 'Engagement', engagement), isFree, makeRoom}
   const [main, ...others] = stepsByState[engagement.state]?.(file, context) ?? []
   if (!main) return null
   const linkTo = ({name, path}: Step) => ({

@@ -30,6 +30,7 @@ import {
   teamAndScopeFields,
 } from './preparation.actions.ts'
 import {
+  askAboutUnsavedTexts,
   assertCombinedVersionUnchanged,
   buildDraftDocumentLinks,
   calculateCombinedVersion,
@@ -161,8 +162,10 @@ function engagementRoutes(router: Routes, deps: Deps): void {
       subjectId: ({engagement}) => engagement.id,
       signing: ({engagement}) => loadAuditLetterSigning(deps, deps.db, engagement),
     }),
-    questions: async ({file}, {notify, onDay, fromDay}) =>
-      notify && onDay ? buildAuditNoticeDateWarnings([...file.small.slot, {fromDay}], onDay) : [],
+    questions: async ({file}, {notify, letter, onDay, fromDay}) =>
+      notify && onDay
+        ? buildAuditNoticeDateWarnings([...file.small.slot, {fromDay}], onDay)
+        : askAboutUnsavedTexts([letter]),
     async run(tx, read, {approve, affirm, ...input}, {version}) {
       requireEngagementState(read, 'planned')
       assertCombinedVersionUnchanged(read, version)

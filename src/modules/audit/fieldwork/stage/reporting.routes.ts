@@ -2,9 +2,9 @@
 // and its submission.
 import {can, type Deps, type Translate, type Tx} from '#core'
 import {buildSubmitForApprovalForm} from '#services/approvals'
+import {readProposalAnswers} from '#services/proposed-texts'
 import {readSetting} from '#services/settings'
 import {createSignerWidgets} from '#services/signatures'
-import type {Day} from '#thai'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {replyToAgencyResponse} from '../../follow-up/finding/answer/answer.actions.ts'
@@ -15,24 +15,16 @@ import {findingPath} from '../../follow-up/finding/finding.ts'
 import {awaitsAgencyResponse, isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {changeObjective, concludeEngagement} from '../engagement/engagement.actions.ts'
 import {listEngagementObjectives} from '../engagement/engagement.store.ts'
-import {
-  proposeEngagementReport,
-  removeReportOrder,
-  saveEngagementReport,
-  saveOrderProposedInReport,
-} from '../report/report.actions.ts'
-import {engagementReportFields, reportOrderFields, reportSubmittedOnField} from '../report/report.fields.ts'
+import {proposeEngagementReport, saveEngagementReport} from '../report/report.actions.ts'
+import {engagementReportFields, reportSubmittedOnField} from '../report/report.fields.ts'
 import {engagementReportApproval} from '../report/report.paper.ts'
-import {listEngagementReports, listReportOrders} from '../report/report.store.ts'
-import {
-  draftOrderFromFinding,
-  engagementReportApprovalKey,
-  engagementReportPath,
-  proposeReportSummary,
-} from '../report/report.ts'
+import {listEngagementReports} from '../report/report.store.ts'
+import {buildUnsavedReport} from '../report/report.texts.ts'
+import {engagementReportApprovalKey, engagementReportPath} from '../report/report.ts'
 import {runActionsCollectingErrors} from './compose.ts'
 import {buildFindingFormSections, withLatestResponses} from './finding-sections.ts'
 import {listRemainingBlockers} from './next-step.page.ts'
+import {createReportProposals, loadOrderRows, orderRowFields, prepareOrderRows} from './report-orders.ts'
 import {
   listUnansweredFindings,
   optionalLetterFields,
@@ -41,6 +33,7 @@ import {
   validateOptionalLetter,
 } from './response-letter.ts'
 import {
+  askAboutUnsavedTexts,
   assertCombinedVersionUnchanged,
   buildDraftDocumentLinks,
   calculateCombinedVersion,
@@ -59,10 +52,6 @@ const replyFields = {reply: field.prose(8000, {label: 'answer.reply', help: 'ans
 const objectiveFields = {
   conclusion: field.textarea(4000, {label: 'stage.field.objectiveConclusion', rows: 3, ...forReport}),
 }
-const draftFields = {
-  what: field.prose(4000, {label: 'stage.field.order', help: 'stage.help.order', optional: true}),
-  byWhen: reportOrderFields.byWhen,
-}
 const proposal = buildSubmitForApprovalForm(engagementReportApproval.routes, 'audit.propose', {
   help: 'audit.propose.noteHelp',
   rows: 2,
@@ -72,7 +61,7 @@ const fields = {
   ...optionalLetterFields,
   responses: repeatFieldsPerRecord(optionalLetterRowFields),
   replies: repeatFieldsPerRecord(replyFields),
-  orders: repeatFieldsPerRecord(draftFields),
+  orders: repeatFieldsPerRecord(orderRowFields),
   objectives: repeatFieldsPerRecord(objectiveFields),
   conclusion: field.prose(8000, {label: 'engagement.conclusion', ...forReport}),
   ...engagementReportFields,
@@ -94,12 +83,9 @@ async function load({engagement, file, leads}: EngagementForStageForm, deps: Dep
     file.findings.filter(isFindingInFollowUp),
     await listConfirmedResponses(deps.db, engagement.id),
   )
-  const stored = withNumbers(report ? await listReportOrders(deps.db, report.id) : [])
-  const drafts = findings.map((it) => ({
-    id: it.id,
-    number: it.number,
-    ...draftOrderFromFinding(it, it.response, today),
-  }))
+  const draft = report ?? buildUnsavedReport(engagement)
+  const orders = await loadOrderRows(deps, draft, findings)
+  const stored = orders.filter(({isStored}) => isStored)
   const recordsLetters = can(ctx.state.caller.ability, 'follow-up', 'Finding', engagement)
   const unanswered = recordsLetters ? listUnansweredFindings(file) : []
   // The form can record the letter, so the missing responses do not block it.
@@ -112,12 +98,19 @@ async function load({engagement, file, leads}: EngagementForStageForm, deps: Dep
     objectives,
     findings,
     stored,
-    orders: stored.length > 0 ? stored : drafts,
+    draft,
+    orders,
     blocks,
     unanswered,
     awaitsLetter: unanswered.some((it) => awaitsAgencyResponse(it, it.answerDueOn ?? engagement.responseDueOn, today)),
     proposes: leads && blocks.length === 0,
-    version: calculateCombinedVersion(engagement.version, report?.version, objectives, findings, stored),
+    version: calculateCombinedVersion(
+      engagement.version,
+      report?.version,
+      objectives,
+      findings,
+      stored.map(({shown}) => [shown.id, shown.what, shown.byWhen]),
+    ),
   }
 }
 
@@ -139,7 +132,7 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
         replyFields,
         read.findings.filter((it) => awaitsAuditorReply(it) || read.unanswered.some(({id}) => id === it.id)),
       ),
-      orders: repeatFieldsPerRecord(draftFields, read.orders),
+      orders: repeatFieldsPerRecord(orderRowFields, read.orders),
       objectives: repeatFieldsPerRecord(objectiveFields, read.objectives),
       ...(hasOneConclusion(read) && {conclusion: null}),
     }),
@@ -161,17 +154,14 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
     values: ({engagement, report, objectives, stored}) => ({
       ...report,
       conclusion: engagement.conclusion,
-      ...flattenRowValues([...objectives, ...stored], (row) => ({...row})),
+      ...flattenRowValues(objectives, (row) => ({...row})),
+      ...flattenRowValues(stored, ({shown: {what, byWhen}}) => ({what, byWhen})),
     }),
-    suggest: ({orders, report, findings}) => ({
-      ...(!report && {summary: proposeReportSummary(findings)}),
-      ...flattenRowValues(orders, (order) => ({...order})),
-      ...proposal.values(),
-      propose: true,
-    }),
+    proposes: createReportProposals(deps),
+    suggest: () => ({...proposal.values(), propose: true}),
     version: (read) => read.version,
     ...sectionedFormView((read: Loaded, t) => buildSections(deps, read, t)),
-    check: ({replies = [], orders = [], ...input}, read) => [
+    check: ({replies = [], ...input}, read) => [
       ...validateOptionalLetter(input, Boolean(input.propose) && read.awaitsLetter, deps.clock.today()),
       ...missingConclusions(input, read).map((name) => buildFieldError(name, 'form.required')),
       ...replies.flatMap(({key, reply}) =>
@@ -179,19 +169,28 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
           ? buildFieldError(rowField('reply', key), 'form.required')
           : [],
       ),
-      ...orders
+      ...(input.orders ?? [])
         .filter(({what, byWhen}) => what && byWhen && byWhen < deps.clock.today())
         .map(({key}) => buildFieldError(rowField('byWhen', key), 'report.problem.past')),
     ],
-    async run(tx, read, input, {version}) {
+    questions: async (read, {replies, ...input}) =>
+      askAboutUnsavedTexts([
+        !input.propose && input.note,
+        ...replies.map(({key, reply}) => !isObjection(key, input, read) && reply),
+      ]),
+    async run(tx, read, input, {version, ctx}) {
       requireEngagementState(read, 'response')
       assertCombinedVersionUnchanged(read, version)
+      const answers = readProposalAnswers(ctx)
+      const answeredIds = input.responses.flatMap(({key, stance}) => (stance ? key : []))
+      const saveOrders = await prepareOrderRows(tx, read, input.orders, {answers, answeredIds})
       await recordOptionalLetter(tx, deps, read.unanswered, input)
       const findings = withLatestResponses(read.findings, await listConfirmedResponses(tx.db, read.engagement.id))
       await saveConclusionsAndReplies(tx, {...read, findings}, input)
-      await saveReportAndOrders(tx, read, {
-        ...input,
-        orders: redraftUntouchedOrders(input.orders, read, findings, tx.today),
+      const texts = {summary: input.summary, rating: input.rating, version: read.report?.version ?? 0}
+      await runActionsCollectingErrors(async (attempt) => {
+        await attempt(() => saveEngagementReport(tx, read.engagement.id, texts, answers))
+        await saveOrders(attempt)
       })
       const submission = {route: input.route, note: input.note, submittedOn: input.submittedOn}
       return input.propose ? proposeEngagementReport(tx, deps, read.engagement.id, submission) : null
@@ -206,22 +205,6 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
 const isObjection = (id: string, {responses = []}: Partial<Input<typeof fields>>, {unanswered}: Loaded): boolean =>
   !unanswered.some((it) => it.id === id && !awaitsAuditorReply(it)) ||
   responses.some(({key, stance}) => key === id && stance && stance !== 'agree')
-
-/** An order that is still as it was proposed takes the responsible person from the letter on the same form. */
-const redraftUntouchedOrders = (
-  orders: Input<typeof fields>['orders'],
-  read: Loaded,
-  findings: Loaded['findings'],
-  today: Day,
-) =>
-  orders.map((order) => {
-    const finding = findings.find(({id}) => id === order.key)
-    const isUntouched =
-      order.what?.replaceAll('\r\n', '\n') === getRecordForFormRow(read.orders, order.key).what.replaceAll('\r\n', '\n')
-    return finding && isUntouched
-      ? {...order, what: draftOrderFromFinding(finding, finding.response, today).what}
-      : order
-  })
 
 /**
  * Lists the conclusion fields that are required but empty. A conclusion is required when the report is submitted, and a
@@ -253,22 +236,6 @@ async function saveConclusionsAndReplies(tx: Tx, read: Loaded, input: Input<type
       await replyToAgencyResponse(tx, key, {reply, answer: response.id, version: response.version})
   }
 }
-
-const saveReportAndOrders = (tx: Tx, {engagement: {id}, report, orders, stored}: Loaded, input: Input<typeof fields>) =>
-  runActionsCollectingErrors(async (attempt) => {
-    const {summary, rating} = input
-    await attempt(() => saveEngagementReport(tx, id, {summary, rating, version: report?.version ?? 0}))
-    for (const {key, what, byWhen} of input.orders) {
-      const before = stored.find((order) => order.id === key)
-      if (what === null && before) await removeReportOrder(tx, id, key)
-      if (what === null || (what === before?.what && byWhen === before.byWhen)) continue
-      const {agencyId, findings} = getRecordForFormRow(orders, key)
-      await attempt(
-        () => saveOrderProposedInReport(tx, id, {agencyId, findings, what, byWhen}, before?.id ?? null),
-        () => rowField('what', key),
-      )
-    }
-  })
 
 async function buildSections(deps: Deps, read: Loaded, t: Translate) {
   const {engagement, report, findings, stored, objectives, blocks, proposes, unanswered} = read

@@ -1,11 +1,11 @@
 // The combined form that writes a working paper for each open procedure, and a finding where the result calls for one.
 import type {Deps, Translate, Tx} from '#core'
-import {addDays} from '#thai'
+import {addDays, cleanLines} from '#thai'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
 import {addFinding} from '../../follow-up/finding/draft/draft.actions.ts'
-import {buildOfficeDefinedOptions, findingFields} from '../../follow-up/finding/finding.fields.ts'
-import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
+import {loadFindingFormWidgets} from '../../follow-up/finding/draft/draft.routes.ts'
+import {findingFields, validateFindingAmounts} from '../../follow-up/finding/finding.fields.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {attachAndSignFields, attachEvidenceAndSign} from '../paper/paper-sign-off.actions.ts'
 import {createWorkingPaper} from '../paper/working-paper.actions.ts'
@@ -32,51 +32,75 @@ import {
 /** The time that is proposed for correcting a finding. No law prescribes it, and the auditor can change the date. */
 const proposedCorrectionDays = 60
 
-const findingPart = <Name extends keyof typeof findingFields>(name: Name) => ({
-  ...findingFields[name],
-  widget: {...findingFields[name].widget, label: `finding.field.${name}`, rows: 2},
-})
+const {papers: _cited, ...ofFinding} = findingFields
+const labelled = Object.fromEntries(
+  Object.entries(ofFinding).map(([name, {widget, schema}]) => [
+    name,
+    {widget: {label: `finding.field.${name}`, ...widget, ...(widget.rows && {rows: 2})}, schema},
+  ]),
+) as typeof ofFinding
 
+/** The fields of a finding's own form. Those that it requires are needed only in a row that has a finding. */
 const findingRowFields = {
+  ...labelled,
   title: field.text(240, {label: 'finding.field.title', help: 'stage.help.findingTitle', optional: true}),
   severity: field.custom(
     {...findingFields.severity.widget, optional: true, neededWhen: 'stage.needed.finding'},
     optionalText(60),
   ),
-  criteria: findingPart('criteria'),
+  agencyId: field.reference({label: 'audit.agency', optional: true, neededWhen: 'stage.needed.finding'}),
   conditionFound: field.prose(8000, {
     label: 'finding.field.conditionFound',
     help: 'stage.help.condition',
     optional: true,
     rows: 2,
   }),
-  cause: findingPart('cause'),
-  effect: findingPart('effect'),
-  recommendation: findingPart('recommendation'),
-  owner: findingPart('owner'),
-  dueOn: findingPart('dueOn'),
 }
-const {source, workDone, conclusion} = workingPaperFields
+const {purpose, source, workDone, conclusion} = workingPaperFields
+const paperRowFields = {purpose, source, workDone, conclusion}
 const rowFields = {
   result: field.prose(8000, {label: 'paper.result', help: 'stage.help.result', optional: true}),
   files: attachAndSignFields.files,
-  source,
-  workDone,
-  conclusion,
+  ...paperRowFields,
   ...findingRowFields,
 }
 type Row = Input<typeof rowFields> & {key: string}
 type Loaded = ReturnType<typeof load>
 
-function load(read: EngagementForStageForm, _: Deps, ctx: Ctx) {
-  const {procedures} = read.file
-  const open = listOpenProcedures(read.file)
+type Procedure = EngagementForStageForm['file']['procedures'][number]
+
+function load(read: EngagementForStageForm, deps: Deps, ctx: Ctx) {
+  const {engagement, file} = read
+  const {body} = ctx.state
+  // A form that was opened yesterday has proposed another date.
+  const dueOn = typeof body.proposedDueOn === 'string' ? body.proposedDueOn : proposeDueDate(deps)
+  const proposeRow = (procedure: Procedure) => ({
+    ...proposeTextsFromProcedure(procedure),
+    ...{title: null, agencyId: engagement.agencyId, criteria: engagement.criteria, owner: engagement.agencyName, dueOn},
+  })
+  const open = listOpenProcedures(file)
   // A procedure that a colleague has finished since the form was shown keeps its row, so that no typed text is lost.
-  const isTyped = (id: string) => Boolean(ctx.state.body[rowField('result', id)])
+  const isTyped = (it: Procedure) =>
+    Object.keys(rowFields).some(
+      (name) => name !== 'dueOn' && differs(body[rowField(name, it.id)], proposeRow(it), name),
+    )
   return {
     ...read,
-    procedures: procedures.flatMap((it, at) => (open.includes(it) || isTyped(it.id) ? {...it, number: at + 1} : [])),
+    procedures: file.procedures.flatMap((it, at) =>
+      open.includes(it) || isTyped(it) ? {...it, number: at + 1, proposed: proposeRow(it)} : [],
+    ),
   }
+}
+
+const proposeDueDate = ({clock}: Deps) => addDays(clock.today(), proposedCorrectionDays)
+
+/** Whether a field has a value other than its proposed one. */
+function differs(value: unknown, proposed: object, name: string): boolean {
+  const normalise = (of: unknown) =>
+    cleanLines(String(of ?? ''))
+      .replace(/\s+/g, ' ')
+      .trim()
+  return ![normalise(Reflect.get(proposed, name)), ''].includes(normalise(value))
 }
 
 export function resultsRoutes(router: Routes, deps: Deps): void {
@@ -85,31 +109,34 @@ export function resultsRoutes(router: Routes, deps: Deps): void {
     elsewhere: ({engagement, procedures}) => (procedures.length > 0 ? null : workingPapersPath(engagement.id)),
     fields: {
       rows: repeatFieldsPerRecord(rowFields),
+      proposedDueOn: field.hidden(optionalText(10)),
       sign: field.checkbox({label: 'stage.sign.papers', help: 'stage.sign.paperHelp'}),
     },
     adapt: ({procedures}) => ({rows: repeatFieldsPerRecord(rowFields, procedures)}),
-    async widgets({procedures}) {
-      const options = buildOfficeDefinedOptions(await loadSeverityLevels(deps.db, deps.clock.today()))
-      return flattenRowValues(procedures, () => ({severity: {options}}))
+    async widgets({engagement: {id: engagementId, agencyId}, procedures}, _t, ctx) {
+      const {papers: _, seriousNotedOn, ...widgets} = await loadFindingFormWidgets(ctx, deps, {engagementId, agencyId})
+      return flattenRowValues<Procedure, object | null>(procedures, ({id}) => ({
+        ...widgets,
+        seriousNotedOn: {shownIf: {...seriousNotedOn.shownIf, field: rowField('severity', id)}},
+      }))
     },
-    suggest: ({engagement, procedures}) =>
-      flattenRowValues(procedures, (procedure) => ({
-        ...proposeTextsFromProcedure(procedure),
-        title: null,
-        criteria: engagement.criteria,
-        owner: engagement.agencyName,
-        dueOn: addDays(deps.clock.today(), proposedCorrectionDays),
-      })),
+    suggest: ({procedures}) => ({
+      proposedDueOn: proposeDueDate(deps),
+      ...flattenRowValues(procedures, ({proposed}) => proposed),
+    }),
     ...sectionedFormView(buildSections),
-    check: ({rows = [], sign}) => [
+    check: ({rows = [], sign}, read) => [
       ...rows.flatMap((row) =>
-        listMissingFields(row, sign).map((name) => buildFieldError(rowField(name, row.key), 'form.required')),
+        [
+          ...listMissingFields(read, row, sign).map((name) => buildFieldError(name, 'form.required')),
+          ...validateFindingAmounts({toReturn: row.toReturn, returned: row.returned}),
+        ].map((problem) => ({...problem, field: rowField(problem.field, row.key)})),
       ),
-      ...(rows.some(isStarted) ? [] : [buildFieldError('', 'stage.problem.noResult')]),
+      ...(rows.some((row) => isStarted(read, row)) ? [] : [buildFieldError('', 'stage.problem.noResult')]),
     ],
     async run(tx, read, {rows, sign}) {
       await runActionsCollectingErrors(async (attempt) => {
-        for (const row of rows.filter(isStarted))
+        for (const row of rows.filter((each) => isStarted(read, each)))
           await attempt(
             () => saveResult(tx, read, row, sign),
             (name) => rowField(name in rowFields ? name : 'result', row.key),
@@ -119,18 +146,20 @@ export function resultsRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Whether the user has entered anything about a finding. Its other fields have proposed values. */
-const hasFinding = ({title, severity, conditionFound, cause, effect, recommendation}: Row): boolean =>
-  [title, severity, conditionFound, cause, effect, recommendation].some(Boolean)
+function hasTyped({procedures}: Loaded, row: Row, fields: object): boolean {
+  const {proposed} = getRecordForFormRow(procedures, row.key)
+  return Object.keys(fields).some((name) => differs(Reflect.get(row, name), proposed, name))
+}
 
-const isStarted = (row: Row): boolean =>
-  Boolean(row.result || row.conclusion) || row.files.length > 0 || hasFinding(row)
+const isStarted = (read: Loaded, row: Row): boolean => hasTyped(read, row, rowFields)
 
-function listMissingFields(row: Row, sign: boolean | undefined): string[] {
-  if (!isStarted(row)) return []
+function listMissingFields(read: Loaded, row: Row, sign: boolean | undefined): string[] {
+  if (!isStarted(read, row)) return []
   return [
     ...(sign ? missingWorkingPaperParts(row, row.files.length > 0) : []),
-    ...(hasFinding(row) ? (['result', 'severity'] as const).filter((name) => row[name] === null) : []),
+    ...(hasTyped(read, row, findingRowFields)
+      ? (['result', 'severity', 'agencyId'] as const).filter((name) => row[name] === null)
+      : []),
   ]
 }
 
@@ -141,16 +170,28 @@ const procedureTitle = ({id, subject, what}: Loaded['procedures'][number], {proc
   procedures.some((other) => other.id !== id && other.subject === subject) ? toTitle(what) : subject
 
 async function saveResult(tx: Tx, {engagement, file, procedures}: Loaded, row: Row, sign: boolean) {
-  const {key, result, files, source, workDone, conclusion, title, severity, conditionFound, ...finding} = row
+  const {
+    key,
+    result,
+    files,
+    purpose,
+    source,
+    workDone,
+    conclusion,
+    title,
+    severity,
+    agencyId,
+    conditionFound,
+    ...finding
+  } = row
   const procedure = getRecordForFormRow(procedures, key)
-  const {purpose} = procedure
   const paperId = await createWorkingPaper(tx, engagement.id, {
     reference: nextWorkingPaperReference(await lastWorkingPaperReference(tx.db, engagement.id)),
     title: procedureTitle(procedure, file),
     ...{procedureId: key, purpose, source, workDone, result, conclusion, version: 0},
   })
   await attachEvidenceAndSign(tx, engagement.id, paperId, {files, sign})
-  if (!result || !severity) return
+  if (!result || !severity || !agencyId) return
   await addFinding(tx, engagement.id, {
     ...{
       ...finding,
@@ -158,7 +199,7 @@ async function saveResult(tx: Tx, {engagement, file, procedures}: Loaded, row: R
       severity,
       conditionFound: conditionFound ?? result,
     },
-    ...{agencyId: engagement.agencyId, seriousNotedOn: null, papers: [paperId], version: 0},
+    ...{agencyId, papers: [paperId], version: 0},
   })
 }
 
@@ -172,7 +213,7 @@ function buildSections({engagement, file, procedures}: Loaded, t: Translate) {
       texts: [{label: t('programme.field.what'), text: what === title ? null : what}],
       fields: inRow(['result', 'files']),
       folds: [
-        {title: t('stage.section.paperTexts'), fields: inRow(['source', 'workDone', 'conclusion'])},
+        {title: t('stage.section.paperTexts'), fields: inRow(Object.keys(paperRowFields))},
         ...(isConsulting(engagement)
           ? []
           : [

@@ -3,7 +3,7 @@
 // single-step form keeps its address, but is offered only where no combined form covers the step.
 import {hash} from 'node:crypto'
 import {can, type Deps, type Translate} from '#core'
-import {conflict, forbidden, pluckIds} from '#lib'
+import {conflict, forbidden, type Message, pluckIds} from '#lib'
 import {buildDraftLinksNotice, type SignedOriginalScanInput} from '#services/documents'
 import type {Day} from '#thai'
 import {type Ctx, type Fields, type FormViewContext, field, formGroup, type Routes, rowField, translatorFor} from '#web'
@@ -77,6 +77,10 @@ export const validateSignedOriginal = (
   {scan, signerChanges}: SignedOriginalScanInput,
   recordsLetter: boolean | undefined,
 ) => (!recordsLetter && (scan || signerChanges) ? [buildFieldError('scan', 'stage.problem.scanWithoutLetter')] : [])
+
+/** Asks before a form leaves out texts that were typed for a step which it does not take. */
+export const askAboutUnsavedTexts = (texts: readonly (string | false | null | undefined)[]): Message[] =>
+  texts.flatMap((text) => (text ? {key: 'stage.question.unsaved', values: {text: text.slice(0, 80)}} : []))
 
 /** A section's links to the wording editor and to the printed draft of a document. */
 export const buildDraftDocumentLinks = (t: Translate, name: string, id: string, printHref?: string) =>

@@ -31,6 +31,15 @@ export async function addWorkingAuditorToTeam(
     .at(-1)
   const joined = {officialId, fromDay: left ? addDays(left, 1) : since}
   const led = team.some(({role, toDay: until}) => role === 'lead' && (until === null || until >= tx.today))
+  // An auditor who becomes the lead is a member for as long as an earlier lead was still on the team.
+  const ledUntil = team
+    .flatMap(({role, toDay: until}) => (role === 'lead' && until) || [])
+    .sort()
+    .at(-1)
+  if (!led && ledUntil && ledUntil >= joined.fromDay) {
+    await engagementMembers.insert(tx, {engagementId: engagement.id, ...joined, toDay: ledUntil, role: 'member'})
+    joined.fromDay = addDays(ledUntil, 1)
+  }
   const names = await loadAuditorNames(tx.db, [officialId])
   await engagementMembers.add(
     tx,

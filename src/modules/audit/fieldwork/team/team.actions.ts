@@ -15,6 +15,7 @@ import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.
 import {impairments, listImpairments} from './impairment.store.ts'
 import {endDepartedMemberships} from './join-team.ts'
 import type {NewPeerReviewerInput, NewTeamMember} from './team.fields.ts'
+import {teamPeriods} from './team.invariants.ts'
 import {
   engagementMembers,
   engagementPeerReviewers,
@@ -24,7 +25,7 @@ import {
   loadAccountWithOfficial,
   mapPreparersToOfficials,
 } from './team.store.ts'
-import {isMembershipActiveOn, isMembershipActiveOnOrAfter, type memberRoles, membershipsOverlap} from './team.ts'
+import {isMembershipActiveOn, isMembershipActiveOnOrAfter, type memberRoles} from './team.ts'
 
 type MemberRole = (typeof memberRoles)[number]
 
@@ -37,13 +38,8 @@ export async function assignTeamMember(tx: Tx, id: string, input: NewTeamMember)
   const row = await lockOpenEngagement(tx, id, 'lead', null)
   const {auditor, problems} = await loadCandidate(tx, row, input.officialId, input.fromDay)
   if (input.role === 'lead') await endDepartedMemberships(tx, row, input.fromDay)
-  const team = (await listTeamMemberships(tx.db, id)).filter((member) =>
-    isMembershipActiveOnOrAfter(member, input.fromDay),
-  )
-  if (team.some(({officialId}) => officialId === auditor.id))
-    problems.push({field: 'officialId', message: {key: 'team.problem.memberAlready'}})
-  if (input.role === 'lead' && team.some(({role}) => role === 'lead'))
-    problems.push({field: 'role', message: {key: 'team.problem.leadAlready'}})
+  const members = await listTeamMemberships(tx.db, id)
+  problems.push(...teamPeriods.listProblems(tx.today, {members: [...members, {...input, toDay: null}]}, {members}))
   if (problems.length > 0) throw invalid(problems)
   const after = {auditor: fullName(auditor)}
   await engagementMembers.add(tx, {engagementId: id, ...input}, 'member-assigned', {unitId: row.unitId, after})
@@ -139,20 +135,10 @@ export async function removeTeamMember(
 
 type MemberDays = {fromDay: Day; toDay: Day | null; reason: string}
 
-/**
- * Corrects the dates of a team membership.
- * @throws Refusal invalid at `fromDay`: the auditor would be on the team twice, or the team would have two leads
- */
+/** Corrects the dates of a team membership. */
 export const teamMemberCorrection = engagementMembers.correction({
   parent: (tx, id) => lockOpenEngagement(tx, id, 'lead', null),
   async apply(tx, member, {reason, ...days}: MemberDays, {parent: {unitId}}) {
-    const others = (await listTeamMemberships(tx.db, member.engagementId)).filter(
-      (each) => each.id !== member.id && membershipsOverlap(each, days),
-    )
-    if (others.some(({officialId}) => officialId === member.officialId))
-      throw invalidField('fromDay', 'team.problem.memberAlready')
-    if (member.role === 'lead' && others.some(({role}) => role === 'lead'))
-      throw invalidField('fromDay', 'team.problem.leadAlready')
     const after = {auditor: (await loadMemberNames(tx, [member])).get(member.officialId) ?? null}
     await engagementMembers.change(tx, member, days, 'member-corrected', {unitId, after, reason})
   },
@@ -205,9 +191,6 @@ export async function appointPeerReviewer(tx: Tx, id: string, input: NewPeerRevi
   const isOurs = account.unitId !== null && [row.unitId, row.agencyId].includes(account.unitId)
   if (isOurs || accountId === tx.actor.accountId) throw invalidField('accountName', 'team.problem.notOutside')
   if (input.toDay !== null && input.toDay < tx.today) throw invalidField('toDay', 'team.problem.overAlready')
-  const there = (await listEngagementPeerReviewers(tx.db, id)).filter((each) => each.accountId === accountId)
-  if (there.some((peer) => peer.reason === null && membershipsOverlap(peer, input)))
-    throw invalidField('accountName', 'team.problem.peerAlready')
   const {office, fromDay, toDay} = input
   const peer = {engagementId: id, accountId, name: account.name, office, fromDay, toDay}
   await engagementPeerReviewers.add(tx, peer, 'peer-named', {unitId: row.unitId})

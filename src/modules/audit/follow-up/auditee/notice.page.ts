@@ -137,6 +137,8 @@ export const formatAgencyMergerNote = (
 
 type NoticeRead = {
   notice: AuditNoticeRow
+  auditDates: string | null
+  letters: {name: string; label: string; entry: {letter: string; sentOn: string}}[]
   requests: DocumentRequestTable[]
   findings: AgencyFindingRow[]
   orders: Awaited<ReturnType<typeof listOrdersToAgency>>
@@ -145,7 +147,7 @@ type NoticeRead = {
 }
 
 export function auditNoticePage(
-  {notice, requests, findings, orders, since, successor}: NoticeRead,
+  {notice, auditDates, letters, requests, findings, orders, since, successor}: NoticeRead,
   reader: PageViewerContext,
 ) {
   const {lang, t} = reader
@@ -167,6 +169,7 @@ export function auditNoticePage(
     merged: formatAgencyMergerNote(notice, successor, reader),
     facts: [
       fact(t('auditee.notice.kind'), t(`audit.kind.${notice.kind}`)),
+      ...(auditDates ? [fact(t('engagement.fact.auditDates'), auditDates)] : []),
       ...dayFact('auditee.notice.notifiedOn', notice.notifiedOn, notice.noticeLetter),
       ...dayFact('auditee.notice.startedOn', notice.startedOn),
       ...dayFact('auditee.notice.draftIssuedOn', notice.draftIssuedOn),
@@ -175,6 +178,12 @@ export function auditNoticePage(
       ...dayFact('auditee.notice.closedOn', notice.closedOn),
       ...dayFact('auditee.notice.cancelledOn', notice.cancelledOn),
     ],
+    letters: letters.map(({name, label, entry: {letter, sentOn}}) => ({
+      href: withQuery(`${auditeeNoticePath(notice.id)}/letters`, {name}),
+      label: t(label),
+      letter,
+      sentOn,
+    })),
     requests: requests.map((row) => requestItem(row, notice.state, reader)),
     findings: findings.map((row) => findingItem(row, reader)),
     since: items.length > 0 ? {tone: 'attention', title: t('edition.sinceDecision'), text: null, items} : null,

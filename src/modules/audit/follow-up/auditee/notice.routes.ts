@@ -1,6 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, orNotFound} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
+import {showIssuedDocument} from '#services/documents'
 import {buildUploadSuccessMessage, listFileViews} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
@@ -18,6 +19,8 @@ import {
   show,
 } from '#web'
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
+import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
+import {formatNotifiedDates, listReceivedLetters} from '../../fieldwork/report/received-letters.ts'
 import {listAmendmentsAfterReport} from '../../fieldwork/report/report-since.page.ts'
 import {deliverRequestedDocuments} from '../../fieldwork/request/document-request.actions.ts'
 import {documentRequestBadge} from '../../fieldwork/request/document-request.page.ts'
@@ -117,6 +120,17 @@ export function auditeeRoutes(router: Routes, deps: Deps): void {
   agencyRequestRoutes(router, deps)
   agencyFindingRoutes(router, deps)
   router.get(auditeeNoticePath(':id'), (ctx) => showNotice(ctx, deps))
+  router.get(`${auditeeNoticePath(':id')}/letters`, (ctx) => showLetter(ctx, deps))
+}
+
+async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db, clock} = deps
+  const {id} = orNotFound(await findVisibleAuditNotice(db, ctx.state.caller.ability, idParam(ctx)))
+  const {name = 'notice'} = parseQueryParams(ctx)
+  const letters = await listReceivedLetters(db, orNotFound(await engagementById(db, id)), clock.today())
+  const {template, subjectId} = orNotFound(letters.find((letter) => letter.name === name))
+  const options = {latestOnly: true, back: auditeeNoticePath(id), withSeal: name === 'report'}
+  await showIssuedDocument(ctx, deps, template, subjectId, options)
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
@@ -144,8 +158,11 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
     const above = {label: reader.t('auditee.title'), href: agencyAuditsPath}
     return showDestroyedEngagement(ctx, deps, notice, notice.destroyedOn, above)
   }
+  const engagement = orNotFound(await engagementById(db, id))
   const read = {
     notice,
+    auditDates: await formatNotifiedDates(db, engagement, reader.today, reader.lang),
+    letters: await listReceivedLetters(db, engagement, reader.today),
     requests: await listDocumentRequests(db, reader.ability, id),
     findings: await listAgencyEngagementFindings(db, reader.ability, id),
     orders: await listOrdersToAgency(db, notice, reader.t),

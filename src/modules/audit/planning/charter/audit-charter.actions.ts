@@ -66,7 +66,6 @@ export async function publishCharter(tx: Tx, id: string, input: AuditPublication
   if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
   const {publishedOn, publishedLetter} = input
   if (publishedOn > tx.today) throw invalidField('publishedOn', 'audit.problem.notYet')
-  if (row.approvedOn && publishedOn < row.approvedOn) throw invalidField('publishedOn', 'audit.problem.beforeApproval')
   await charters.change(tx, row, {publishedOn, publishedLetter}, 'published')
 }
 
@@ -76,7 +75,6 @@ export async function reviewCharter(tx: Tx, deps: Deps, id: string, input: Chart
   const {reviewedOn, result, note} = input
   const act = {dateField: 'reviewedOn', day: reviewedOn, fiscalYear: input.fiscalYear}
   const fiscalYear = await resolveDutyFiscalYear(tx, deps, {rule: charterReviewRuleId, ownerId: row.unitId}, act)
-  if (row.approvedOn && reviewedOn < row.approvedOn) throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
   const {payload} = await charterReviews.insert(tx, {charterId: id, reviewedOn, fiscalYear, result, note})
   const latest = row.reviewedOn && row.reviewedOn > reviewedOn ? row.reviewedOn : reviewedOn
   await charters.change(tx, row, {reviewedOn: latest}, 'reviewed', {...payload, ...(note && {reason: note})})
@@ -94,8 +92,6 @@ export const charterReviewCorrection = charterReviews.correction({
     const {reviewedOn, reason} = input
     const fiscalYear = input.fiscalYear ?? review.fiscalYear
     validateYearlyDutyDate(tx, {dateField: 'reviewedOn', day: reviewedOn, fiscalYear})
-    if (charter.approvedOn && reviewedOn < charter.approvedOn)
-      throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
     await charterReviews.change(tx, review, {reviewedOn, fiscalYear}, 'review-corrected', {
       unitId: charter.unitId,
       reason,

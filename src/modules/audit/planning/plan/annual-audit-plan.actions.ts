@@ -9,6 +9,7 @@ import {
 } from '#services/approvals'
 import {listAuditableAgencies} from '../../agencies.ts'
 import {buildApprovalOutcomeColumns} from '../../approval.ts'
+import {followPlanEdition} from '../../fieldwork/engagement/plan-item.actions.ts'
 import {buildFixPlanItemsHint} from '../../set-up.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
 import {listOpenAuditUnits, visibleAuditors} from '../auditor/auditor.store.ts'
@@ -166,13 +167,15 @@ export async function submitAnnualPlanForApproval(
 /** Applies the governor's decision on an edition to the plan. */
 export async function applyAnnualPlanDecision(tx: Tx, planId: string, ended: ApprovalResult): Promise<void> {
   const plan = await annualAuditPlans.locked(tx, planId, null)
-  const [latest] = await listAnnualPlanEditions(tx.db, [planId])
+  const [latest, ...earlier] = await listAnnualPlanEditions(tx.db, [planId])
   if (latest?.state !== 'proposed') throw notFound()
   const edition = await annualPlanEditions.locked(tx, latest.id, null)
   const changes = withEarlierApproval(edition, buildApprovalOutcomeColumns(ended))
   await annualPlanEditions.update(tx, edition, changes)
   if (changes.state === 'approved') {
     await supersedePlanEditions(tx.db, edition)
+    const before = earlier.find(({state}) => state === 'approved')
+    if (before) await followPlanEdition(tx, before, edition)
     // An earlier approval by an unauthorised person is replaced by this approval.
     if (plan.approvedOn === null || plan.approvedBy === 'other')
       await annualAuditPlans.update(tx, plan, {approvedOn: changes.approvedOn, approvedBy: changes.approvedBy})
@@ -227,7 +230,6 @@ export async function publishPlan(
   const plan = await annualAuditPlans.lockForUpdate(tx, planId, 'propose', null)
   if (plan.approvedOn === null) throw conflict('audit.problem.notApproved')
   if (publishedOn > tx.today) throw invalidField('publishedOn', 'audit.problem.notYet')
-  if (publishedOn < plan.approvedOn) throw invalidField('publishedOn', 'audit.problem.beforeApproval')
   await annualAuditPlans.change(tx, plan, {publishedOn, publishedLetter}, 'published')
 }
 

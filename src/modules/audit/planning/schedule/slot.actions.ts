@@ -131,16 +131,14 @@ export async function moveSlot(
 }
 
 /**
- * Lists the team's other slots that must move when the slot `moved` gets new dates. Once the agency has been notified
- * of the audit, it expects the team to come together. Only earlier slots and days already worked stay in place. Before
- * the notification, no other slot moves.
+ * Lists the team's other slots that must move when the slot `moved` gets new dates. Only earlier slots and days
+ * already worked stay in place.
  */
 export async function listSlotsThatMoveTogether(
   {db, today}: {db: Reader; today: Day},
   {id, unitId, notifiedOn, startedOn}: EngagementTable,
   moved: EngagementSlotTable,
 ) {
-  if (notifiedOn === null) return []
   const team = (await listTeamMembersFromDate(db, id, today)).map(({officialId}) => officialId)
   const lastDayOf = await loadLastServiceDayLookup(db, team)
   return (await listEngagementSlots(db, {id, notifiedOn}, today)).filter((row) => {

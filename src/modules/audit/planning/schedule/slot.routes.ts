@@ -267,9 +267,8 @@ function changeRoutes(router: Routes, deps: Deps): void {
       toDay: field.date({label: 'schedule.slot.toDay', help: 'schedule.moving.toDayHelp', optional: true}),
       alone: field.checkbox({label: 'schedule.slot.alone', help: 'schedule.slot.aloneHelp'}),
     },
-    widgets: async ({unitId, notifiedOn, fromDay, toDay}, t, ctx, state) => ({
+    widgets: async ({unitId, fromDay, toDay}, t, ctx, state) => ({
       toDay: {values: {fromDay, toDay}},
-      ...(notifiedOn === null && {alone: null}),
       ...buildAuditorSelectOptions(await listUnitAuditors(ctx, deps, unitId)),
       ...warningWidgets(state, t),
     }),

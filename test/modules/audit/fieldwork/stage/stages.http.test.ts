@@ -258,7 +258,9 @@ test('only the chief auditor submits the report, after the auditee has responded
   t.is((await draft.post({...texts, ...reply, propose: 'yes'})).status, 403)
   await draft.post(texts)
   const [order] = await orders()
-  t.like(order, {what: 'ให้เรียกใบสำคัญและเรียกเงินคืน\n(ผู้รับผิดชอบ: หัวหน้ากลุ่มงานบัญชี)', byWhen: '2027-03-31'})
+  t.like((await readPageJson(auditor, `${engagement}/report`)).orders, [
+    {what: 'ให้เรียกใบสำคัญและเรียกเงินคืน\n(ผู้รับผิดชอบ: หัวหน้ากลุ่มงานบัญชี)', byWhen: '31 มีนาคม พ.ศ. 2570'},
+  ])
   await (await open(auditor, path)).post({[`what-${order?.id}`]: 'ให้เรียกคืน'})
   t.deepEqual(
     (await orders()).map(({what}) => what),
@@ -487,4 +489,30 @@ test('carrying over an audit without recorded hours proposes only the days that 
   deps.clock.today = () => '2028-10-05'
   const {shown} = await open(chief, `${carryOverPath}?year=2572`)
   t.is(Object.entries(shown).find(([name]) => name.startsWith('personDays'))?.[1], String(personDays - 4))
+})
+
+test('the results form saves every field of a finding, and a row in which only the work performed was typed', async (t) => {
+  const {auditor, engagement, ofRow, deps} = await officeInFieldwork(t)
+  const form = await open(auditor, `${engagement}/results`)
+  const [name = ''] = Object.keys(ofRow(1, {category: ''}))
+  const {options} = (await readPageJson(auditor, `${engagement}/results`)).form.fields[name]
+  const category = options.at(-1).value
+  t.deepEqual(wrongFields(await form.post(ofRow(1, {owner: 'นางคลัง'}))), ['result', 'severity'])
+  const finding = {result: 'เบิกซ้ำ', severity: 'ต่ำ', category, toReturn: '4,200', returned: '5,000'}
+  t.deepEqual(wrongFields(await form.post(ofRow(1, finding))), ['returned'])
+  const typed = {...ofRow(0, {workDone: 'อ่านสัญญา 3 ฉบับ'}), ...ofRow(1, {...finding, returned: '200'})}
+  t.is((await form.post(typed)).status, 303)
+  t.like(await deps.db.selectFrom('finding').selectAll().execute(), [{category, toReturn: 420_000, returned: 20_000}])
+  t.like(await deps.db.selectFrom('workingPaper').selectAll().orderBy('reference').execute(), [
+    {workDone: 'อ่านสัญญา 3 ฉบับ', result: null},
+    {result: 'เบิกซ้ำ'},
+  ])
+})
+
+test('a combined form asks before it leaves out a letter’s number whose box is not ticked', async (t) => {
+  const {chief, engagement} = await officeAt(t, 'planned')
+  const form = await open(chief, `${engagement}/preparation`)
+  const typed = {...prepared, notify: '', confirmed: 'none'}
+  t.regex((await form.post(typed)).text, /“มห 1” จะไม่ถูกบันทึก/)
+  t.is((await form.post({...typed, letter: ''})).status, 303)
 })

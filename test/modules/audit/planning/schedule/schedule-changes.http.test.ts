@@ -41,12 +41,15 @@ async function desk(t: ExecutionContext) {
   }
 }
 
-test('once the auditee has been notified, moving one auditor’s dates moves the whole team, and each member is checked for schedule conflicts', async (t) => {
+test('before and after the notice, moving one auditor’s dates moves the whole team, and each member is checked for schedule conflicts', async (t) => {
   const {chief, head, other, place, move, days, notify} = await desk(t)
   await place(head, november(8, 12))
   await place(other, november(3, 5))
+  await move({...november(1, 5), alone: 'yes'})
+  t.deepEqual(await days(), ['01-05:5', '03-05:3'])
+  await move(november(8, 12))
+  t.deepEqual(await days(), ['08-12:5', '10-12:3'])
   await move(november(1, 5))
-  t.deepEqual(await days(), ['01-05:5', '03-05:3'], 'not before the notice')
   await notify()
   await postAndAssertAccepted(t, chief, '/audit/schedule/leaves', {
     officialId: other,
@@ -199,13 +202,11 @@ test('moving a scheduled period without entering an end date keeps its number of
 })
 
 test('the form for moving an auditor’s scheduled period lists the other periods of the team that will also move', async (t) => {
-  const {chief, head, other, place, move, days, slots, notify} = await desk(t)
+  const {chief, head, other, place, move, days, slots} = await desk(t)
   await place(head, november(8, 12))
   await place(other, november(1, 2))
   await place(other, november(10, 12))
   const form = `/audit/schedule/slots/${(await slots())[0]!.id}/edit`
-  t.is((await readPageJson(chief, form)).callout, null, 'nobody follows before the notice')
-  await notify()
   const {items} = (await readPageJson(chief, form)).callout
   t.is(items.length, 1)
   t.regex(items[0].text, /10 .* ถึง 12 /)

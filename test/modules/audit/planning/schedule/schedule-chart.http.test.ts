@@ -69,7 +69,7 @@ test('undoing a schedule change separates the periods that it merged, and restor
   })
   await place(head, {...november(1, 5), accept: 'leave', reason: 'อบรมครึ่งวัน'})
   await place(head, november(15, 19))
-  const moved = await moveFirst(november(8, 12))
+  const moved = await moveFirst({...november(8, 12), alone: 'yes'})
   const added = await save('/audit/schedule/slots', scheduleSlotInput(what, head, november(22, 23)))
   t.deepEqual(await days(), ['08-23:12'])
   t.is(await undo(moved.undo), 409, 'the later change must be undone first')

@@ -201,7 +201,7 @@ export function findingDraftRoutes(router: Routes, deps: Deps): void {
       if (!acceptsDraftFindings(engagement)) throw conflict('finding.problem.notNow')
     },
     ...findingForm,
-    widgets: ({id, agencyId}, _, ctx) => loadFormWidgets(ctx, deps, {engagementId: id, agencyId}),
+    widgets: ({id, agencyId}, _, ctx) => loadFindingFormWidgets(ctx, deps, {engagementId: id, agencyId}),
     values: ({agencyId}) => ({agencyId, papers: []}),
     suggest: ({criteria}) => ({criteria}),
     version: () => 0,
@@ -218,7 +218,7 @@ export function findingDraftRoutes(router: Routes, deps: Deps): void {
     postTo: findingRoute,
     requireOpen: requireDraft,
     ...findingForm,
-    widgets: (row, _, ctx) => loadFormWidgets(ctx, deps, row),
+    widgets: (row, _, ctx) => loadFindingFormWidgets(ctx, deps, row),
     merges: true,
     values: async (row) => ({...row, papers: await listCitedPaperIds(deps.db, row.engagementId ?? '', row.id)}),
     version: (row) => row.version,
@@ -262,7 +262,7 @@ async function loadFindings(ctx: Ctx, deps: Deps) {
 type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> &
   Partial<Pick<FindingRow, 'severity' | 'category' | 'repeatOf'>>
 
-async function loadFormWidgets(ctx: Ctx, {db, clock}: Deps, current: Current) {
+export async function loadFindingFormWidgets(ctx: Ctx, {db, clock}: Deps, current: Current) {
   const {engagementId, agencyId, severity, category, repeatOf} = current
   const papers = await listCitableWorkingPapers(db, engagementId ?? '')
   const options = papers.map(({id, reference, title}) => ({value: id, label: `${reference} ${title}`}))

@@ -1,10 +1,12 @@
 // Builds the schedule page's links that ask Mukda to propose a schedule. One link places work that is not yet
 // scheduled. The other reschedules work disrupted by leave or an unplanned audit.
-import {can} from '#core'
-import {type Day, fiscalYearEnd, formatDay} from '#thai'
+import {can, type Reader} from '#core'
+import {type Day, fiscalYearEnd, fiscalYearOf, formatDay} from '#thai'
 import {type PageViewerContext, withQuery} from '#web'
-import {isEngagementClosedOrCancelled} from '../../../fieldwork/engagement/engagement.ts'
+import {isConsulting, isEngagementClosedOrCancelled} from '../../../fieldwork/engagement/engagement.ts'
+import type {EngagementWithRelatedRecords} from '../../../fieldwork/engagement/read-engagement.ts'
 import {formatDateSpan, type ScheduleData} from '../schedule.page.ts'
+import {listUnitSlots} from '../slot.store.ts'
 import {countSpanWorkingDays, type DateSpan, enclosingSpan, intersectSpans} from '../working-time.ts'
 import {scheduleProposalPath} from './proposal.ts'
 
@@ -25,6 +27,20 @@ const listLeaveCollisions = ({slots, leaves, calendar}: ScheduleData, ahead: Dat
       return days && countSpanWorkingDays(days, calendar) > 0 ? {...days, name: slot.name, title: slot.title} : []
     }),
   )
+
+/** Returns the path of the proposal that makes room for an unplanned audit without dates, if other audits lie ahead. */
+export async function findPathToMakeRoom(
+  db: Reader,
+  {engagement, small}: EngagementWithRelatedRecords,
+  {ability, today, lang}: PageViewerContext,
+): Promise<string | null> {
+  const isWaiting = engagement.state === 'planned' && engagement.planItemId === null && small.slot.length === 0
+  if (!isWaiting || isConsulting(engagement) || !can(ability, 'lead', 'Engagement', engagement)) return null
+  const year = fiscalYearOf(today)
+  const ahead = await listUnitSlots(db, ability, engagement.unitId, {fromDay: today, toDay: fiscalYearEnd(year)}, today)
+  if (ahead.every(isEngagementClosedOrCancelled)) return null
+  return withQuery(scheduleProposalPath, {year, from: formatDay(today, lang, 'numeric')})
+}
 
 export function buildScheduleProposalLinks(read: ScheduleData, {ability, today, lang, t}: PageViewerContext) {
   const {year, unitId, auditors, toPlace} = read

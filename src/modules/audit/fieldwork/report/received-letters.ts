@@ -1,0 +1,80 @@
+// What the audited agency has been sent: its letters, and the audit dates that they state.
+import type {Reader} from '#core'
+import {type DocumentTemplate, findLastEditionNumber} from '#services/documents'
+import type {Day, Lang} from '#thai'
+import {formatDateSpan} from '../../planning/schedule/schedule.page.ts'
+import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts'
+import {enclosingSpan} from '../../planning/schedule/working-time.ts'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {auditNoticeLetter} from '../engagement/notice.page.ts'
+import {compareScheduledAndNotifiedDates, rescheduleLetter} from '../engagement/reschedule-letter.paper.ts'
+import type {DistributionTable} from '../engagement/tables.ts'
+import {
+  isArchivedForOneAgency,
+  isFirstAgencyLetter,
+  listDraftLetters,
+  listResultLetters,
+  mayDraftLetterShowOthers,
+} from './agency-letter.ts'
+import {coveringLetter} from './covering-letter.paper.ts'
+import {draftReportLetter} from './draft-letter.page.ts'
+import {engagementReportMemo} from './report.paper.ts'
+
+type ReceivedLetter = {
+  name: string
+  label: string
+  template: DocumentTemplate
+  subjectId: string
+  entry: Pick<DistributionTable, 'letter' | 'sentOn'>
+}
+
+/** Lists the archived documents that were sent to the audited agency and hold nothing about another agency. */
+export async function listReceivedLetters(
+  db: Reader,
+  engagement: EngagementRow,
+  today: Day,
+): Promise<ReceivedLetter[]> {
+  const {id, agencyId, noticeLetter, notifiedOn} = engagement
+  const letters: ReceivedLetter[] = []
+  async function add(
+    name: string,
+    label: string,
+    template: DocumentTemplate,
+    entry: ReceivedLetter['entry'],
+    subjectId = id,
+  ) {
+    if ((await findLastEditionNumber(db, template.name, subjectId)) > 0)
+      letters.push({name, label, template, subjectId, entry})
+  }
+  if (notifiedOn)
+    await add('notice', 'distribution.paper.notice', auditNoticeLetter, {
+      letter: noticeLetter ?? '',
+      sentOn: notifiedOn,
+    })
+
+  const {last, periods = {}} = (await compareScheduledAndNotifiedDates(db, engagement, today)) ?? {}
+  // Only the latest archived letter can be opened, so none is offered if that one was withdrawn.
+  if (last && last.id === Object.keys(periods).at(-1))
+    await add('new-dates', 'auditee.letters.newDates', rescheduleLetter(), last)
+
+  for (const letter of await listDraftLetters(db, engagement)) {
+    if (!letter.entry || letter.agencyId !== agencyId) continue
+    if (isFirstAgencyLetter(letter) && (await mayDraftLetterShowOthers(db, engagement))) continue
+    await add(`draft-${letter.id}`, 'distribution.paper.draft-report', draftReportLetter, letter.entry, letter.id)
+  }
+
+  const [result, ...ofOthers] = await listResultLetters(db, engagement)
+  if (!result?.entry) return letters
+  if (ofOthers.length === 0 || (await isArchivedForOneAgency(db, coveringLetter.name, id)))
+    await add('result', 'auditee.letters.result', coveringLetter, result.entry)
+  if (ofOthers.length === 0) await add('report', 'distribution.paper.report', engagementReportMemo, result.entry)
+  return letters
+}
+
+/** Formats the audit dates of the agency's last letter. Dates that were moved since are not shown before their letter. */
+export async function formatNotifiedDates(db: Reader, engagement: EngagementRow, today: Day, lang: Lang) {
+  const dates = await compareScheduledAndNotifiedDates(db, engagement, today)
+  if (!dates) return null
+  const span = dates.differs ? null : enclosingSpan(await listSlotsTrimmedAtDeparture(db, engagement, today))
+  return span ? formatDateSpan(span, lang) : dates.notified
+}
