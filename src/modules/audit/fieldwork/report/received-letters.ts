@@ -1,10 +1,10 @@
 // What the audited agency has been sent: its letters, and the audit dates that they state.
+
 import type {Reader} from '#core'
 import {type DocumentTemplate, findLastEditionNumber} from '#services/documents'
 import type {Day, Lang} from '#thai'
-import {formatDateSpan} from '../../planning/schedule/schedule.page.ts'
 import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts'
-import {enclosingSpan} from '../../planning/schedule/working-time.ts'
+import {enclosingSpan, formatDateSpan} from '../../planning/schedule/working-time.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {auditNoticeLetter} from '../engagement/notice.page.ts'
 import {compareScheduledAndNotifiedDates, rescheduleLetter} from '../engagement/reschedule-letter.paper.ts'

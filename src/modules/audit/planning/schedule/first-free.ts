@@ -10,12 +10,11 @@ import {listPeriodsAfterDeparture} from '../../fieldwork/team/departure.store.ts
 import {listImpairments} from '../../fieldwork/team/impairment.store.ts'
 import {findFirstSharedFreePeriod} from './free-days.ts'
 import type {SchedulableOption} from './placeable.ts'
-import {formatDateSpan} from './schedule.page.ts'
 import {listAuditorAbsences} from './schedule.store.ts'
 import {listUnitSlots} from './slot.store.ts'
 import {maxSlotPersonDays} from './slot.ts'
 import {listSchedulableWork} from './work.store.ts'
-import {type DateSpan, monthContaining} from './working-time.ts'
+import {type DateSpan, formatDateSpan, monthContaining} from './working-time.ts'
 
 type Choices = {unitId: string; placeables: readonly SchedulableOption[]; auditors: readonly {id: string}[]}
 

@@ -25,7 +25,13 @@ import {
 import {buildNewHolidayNotices} from './slot.page.ts'
 import type {SlotRow} from './slot.store.ts'
 import {newSlotPath, schedulePath, scheduleYearPath, slotPath} from './slot.ts'
-import {countSpanWorkingDays, type DateSpan, listFiscalYearMonths, type MonthSpan} from './working-time.ts'
+import {
+  countSpanWorkingDays,
+  type DateSpan,
+  formatDateSpan,
+  listFiscalYearMonths,
+  type MonthSpan,
+} from './working-time.ts'
 
 export type ScheduleData = {
   unitId: string
@@ -212,18 +218,6 @@ const buildAbsenceChip = ({leave, span}: AbsenceInMonth, lang: Lang, t: Translat
   label: t(`schedule.leave.kind.${leave.kind}`),
   when: formatDateSpan(span, lang),
 })
-
-/**
- * Formats a date range, such as `3–14 พ.ย. 2570`. The month and year are written once if both dates are in the same
- * month.
- */
-export function formatDateSpan({fromDay, toDay}: DateSpan, lang: Lang): string {
-  const to = formatDay(toDay, lang, 'short')
-  if (fromDay === toDay) return to
-  const from =
-    fromDay.slice(0, 7) === toDay.slice(0, 7) ? String(Number(fromDay.slice(8))) : formatDay(fromDay, lang, 'short')
-  return from.includes(' ') ? `${from} – ${to}` : `${from}–${to}`
-}
 
 export const formatMonths = (months: readonly number[], t: Translate): string =>
   months.map((month) => t(`audit.month.${month}`)).join(' ')

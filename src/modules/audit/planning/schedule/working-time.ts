@@ -8,7 +8,9 @@ import {
   fiscalQuarterOf,
   fiscalYearEnd,
   fiscalYearStart,
+  formatDay,
   isWorkingDay,
+  type Lang,
   monthOf,
 } from '#thai'
 
@@ -118,4 +120,16 @@ export function personDaysByMonth(slot: DateSpan & {personDays: number}, calenda
   const weights = working.some((days) => days > 0) ? working : parts.map(countSpanDays)
   const shares = apportionByWeight(slot.personDays, weights)
   return new Map(months.map(({key}, at) => [key, shares[at] ?? 0]))
+}
+
+/**
+ * Formats a date range, such as `3–14 พ.ย. 2570`. The month and year are written once if both dates are in the same
+ * month.
+ */
+export function formatDateSpan({fromDay, toDay}: DateSpan, lang: Lang): string {
+  const to = formatDay(toDay, lang, 'short')
+  if (fromDay === toDay) return to
+  const from =
+    fromDay.slice(0, 7) === toDay.slice(0, 7) ? String(Number(fromDay.slice(8))) : formatDay(fromDay, lang, 'short')
+  return from.includes(' ') ? `${from} – ${to}` : `${from}–${to}`
 }

@@ -1,13 +1,14 @@
 // Builds the schedule page's links that ask Mukda to propose a schedule. One link places work that is not yet
 // scheduled. The other reschedules work disrupted by leave or an unplanned audit.
+
 import {can, type Reader} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearOf, formatDay} from '#thai'
 import {type PageViewerContext, withQuery} from '#web'
 import {isConsulting, isEngagementClosedOrCancelled} from '../../../fieldwork/engagement/engagement.ts'
 import type {EngagementWithRelatedRecords} from '../../../fieldwork/engagement/read-engagement.ts'
-import {formatDateSpan, type ScheduleData} from '../schedule.page.ts'
+import type {ScheduleData} from '../schedule.page.ts'
 import {listUnitSlots} from '../slot.store.ts'
-import {countSpanWorkingDays, type DateSpan, enclosingSpan, intersectSpans} from '../working-time.ts'
+import {countSpanWorkingDays, type DateSpan, enclosingSpan, formatDateSpan, intersectSpans} from '../working-time.ts'
 import {scheduleProposalPath} from './proposal.ts'
 
 /**

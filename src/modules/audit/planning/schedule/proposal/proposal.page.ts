@@ -1,11 +1,11 @@
 import type {Translate} from '#core'
 import {fullName} from '#thai'
 import type {FormModel, PageViewerContext} from '#web'
-import {buildMissingHolidaysNotices, formatDateSpan, formatMonths, type ScheduleData} from '../schedule.page.ts'
+import {buildMissingHolidaysNotices, formatMonths, type ScheduleData} from '../schedule.page.ts'
 import {newSlotPath, type SlotPlacement} from '../slot.ts'
 import {buildScheduleTimeline} from '../timeline/timeline.page.ts'
 import {type ScheduleTimelineEntry, type ScheduleTimelineView, slotToTimelineEntry} from '../timeline/timeline.ts'
-import {listFiscalYearMonths} from '../working-time.ts'
+import {formatDateSpan, listFiscalYearMonths} from '../working-time.ts'
 import {
   type ScheduleProposal,
   type ScheduleProposalItem,

@@ -1,13 +1,14 @@
 // The rows of the timeline: one for each auditor, or for each agency.
+
 import {can} from '#core'
 import {sumCounts} from '#lib'
 import {addDays} from '#thai'
 import {type PageViewerContext, withQuery} from '#web'
 import {auditorPath} from '../../auditor/auditor.ts'
 import {auditorAbsencePath} from '../leave.ts'
-import {type AuditorScheduleRow, formatDateSpan, type ScheduleData} from '../schedule.page.ts'
+import type {AuditorScheduleRow, ScheduleData} from '../schedule.page.ts'
 import {scheduleYearPath} from '../slot.ts'
-import {type DateSpan, intersectSpans, personDaysByMonth} from '../working-time.ts'
+import {type DateSpan, formatDateSpan, intersectSpans, personDaysByMonth} from '../working-time.ts'
 import {arrangeBarsInLanes, calculateTimelineBarPosition, roundPercent} from './lanes.ts'
 import type {ScheduleTimelineEntry, ScheduleTimelineView} from './timeline.ts'
 
