@@ -226,7 +226,7 @@ test('a scope that is changed on the form for the signed notice raises one quest
   await print(client, `${path}?copy=clean`)
   t.regex((await send({scope: 'ขอบเขตใหม่'})).text, question)
   t.deepEqual(await deps.db.selectFrom('issuedPaper').select('id').where('kind', '=', 'audit-notice').execute(), [])
-  t.is((await send({scope: 'ขอบเขตใหม่', notify: ''})).status, 303)
+  t.is((await send({scope: 'ขอบเขตใหม่', notify: '', letter: ''})).status, 303)
   t.regex((await send({scope: 'ขอบเขตใหม่'})).text, question)
   await print(client, `${path}?copy=clean`)
   t.notRegex((await send({scope: 'ขอบเขตใหม่'})).text, question)

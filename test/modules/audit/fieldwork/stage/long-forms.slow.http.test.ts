@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {onceOf, onServer} from '../../../../support/database.ts'
-import {postAndAssertAccepted} from '../../../../support/modules/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/modules/audit/engagement-walk.ts'
 import {procedureInput} from '../../../../support/modules/audit/programmes.ts'
 import {openRenderedForm, thaiText} from '../../../../support/pages/long-form.ts'
@@ -32,7 +32,7 @@ async function submitCombinedForms(t: ExecutionContext, count: number): Promise<
   // Mukda proposes a summary and orders that are longer than what may be typed into their fields.
   const proposed = await open(chief, 'reporting')
   t.is(await proposed.submit({propose: ''}), 'saved')
-  const orders = await deps.db.selectFrom('reportOrder').select('what').execute()
+  const {orders}: {orders: {what: string}[]} = await readPageJson(chief, `${engagement}/report`)
   t.is(orders.filter(({what}) => what.startsWith(thaiText(8000))).length, count)
   t.is(await (await open(chief, 'reporting')).submitAtFullLength(), 'saved')
 }
