@@ -1,4 +1,4 @@
-import {type Config, type Deps, type Module, openDatabase, type Reader} from '#core'
+import {type Config, type Deps, listInvariants, type Module, openDatabase, type Reader} from '#core'
 import {type Clock, fixedDateClock, readKeys, systemClock} from '#lib'
 import {listDisabledModules} from '#services/settings'
 import {createRenderer} from '#web'
@@ -21,7 +21,7 @@ export function createDeps(
     log: own.log ?? createLog(config.logLevel),
     render: createRenderer(),
     listeners: [],
-    invariants: modules.flatMap(({invariants = []}) => invariants),
+    invariants: listInvariants(modules),
     officeLaw: {changes: [], today: clock.today()},
     abilityOf: createEnabledModuleAbilities(base),
   }

@@ -103,6 +103,7 @@ export {
   listDeclaredDocuments,
   listEnabledModules,
   listEnabledModulesFromAbility,
+  listInvariants,
   type Module,
   type ResolveScope,
   recordKinds,

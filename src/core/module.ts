@@ -97,3 +97,15 @@ const cachedKinds = createObjectCache<readonly Module[], Map<string, RecordKind>
 /** All kinds of record, by their subject's name. */
 export const recordKinds = ({modules}: {modules: readonly Module[]}): Map<string, RecordKind> =>
   cachedKinds(modules, '', () => new Map(modules.flatMap((module) => Object.entries(module.records ?? {}))))
+
+declare module './invariants/invariant.ts' {
+  interface InvariantLoadContext {
+    modules: readonly Module[]
+  }
+}
+
+/** Lists the invariants of all modules, each with its context bound to its `load`. */
+export const listInvariants = (modules: readonly Module[]): AnyInvariant[] =>
+  modules
+    .flatMap(({invariants = []}) => invariants)
+    .map(({load, ...invariant}) => (load ? {...invariant, load: (db, ids) => load(db, ids, {modules})} : invariant))

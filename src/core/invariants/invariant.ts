@@ -26,6 +26,10 @@ export type TouchedRecords = Required<EventFilter> & {
   ids(db: Reader, events: readonly RecordedEvent[]): Promise<readonly string[]>
 }
 
+/** What `load` gets besides the database. `module.ts` adds the modules, which this folder may not import. */
+// biome-ignore lint/suspicious/noEmptyInterface: it is extended by declaration merging
+export interface InvariantLoadContext {}
+
 type Records =
   | {
       /** The table of the shared record. Its row is locked before the check, so concurrent changes are checked in turn. */
@@ -48,7 +52,7 @@ export type Invariant<State = never, S extends Subject = Subject> = Records & {
   href?(id: string): string
   touchedBy?: TouchedRecords
   /** Loads what `check` needs for up to 500 records, in a fixed number of queries. The default is the table's rows. */
-  load?(db: Reader, ids: string[]): Promise<readonly ({id: string} & NoInfer<State>)[]>
+  load?(db: Reader, ids: string[], context: InvariantLoadContext): Promise<readonly ({id: string} & NoInfer<State>)[]>
   /** A pure function, so that forms and previews can call it with values that are not stored yet. */
   check(state: State, today: Day): readonly Violation[]
 }
@@ -56,7 +60,7 @@ export type Invariant<State = never, S extends Subject = Subject> = Records & {
 export type AnyInvariant = Records &
   Pick<Invariant, 'name' | 'record' | 'href' | 'touchedBy' | 'check'> & {
     correctedBy: string
-    load?(db: Reader, ids: string[]): Promise<readonly {id: string}[]>
+    load?(db: Reader, ids: string[], context?: InvariantLoadContext): Promise<readonly {id: string}[]>
   }
 
 export type FoundViolation = Violation & {invariant: string; id: string}
