@@ -38,6 +38,7 @@ import {
 } from './listener.ts'
 import {loadRuleParametersAndEvaluator} from './number-in-force.ts'
 import {resultsPanel} from './panel.ts'
+import {parameterOrder} from './parameter-order.invariants.ts'
 import {records} from './records.ts'
 import {assignedResultTasks, undatedBreachTasks} from './result.tasks.ts'
 import {resultsSheet} from './result-sheet.ts'
@@ -157,6 +158,7 @@ export const compliance: Module = {
       template: async () => (await import('./statement/statement.paper.ts')).statementDocument,
     },
   },
+  invariants: [parameterOrder],
   proposedTexts: {read: async () => [(await import('./statement/edition.texts.ts')).statementTexts]},
   listeners: (deps) => [
     createComplianceRecheckListener(deps.modules),

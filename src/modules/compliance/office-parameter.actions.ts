@@ -1,6 +1,7 @@
 import {type Alert, type Deps, isDuplicateKeyError, type Tx} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {conflict, invalidField, newId} from '#lib'
+import {lockProvince} from '#modules/personnel'
 import {validateSettingPeriod} from '#services/settings'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
@@ -88,7 +89,10 @@ export async function setOfficeParameter(
   change: ParameterChange,
 ) {
   const {rule, name} = setting
-  tx.require('set', 'OfficeParameter', {keeper: ruleSubject.keeper ?? null, unitId: await findRootUnitId(tx.db)})
+  const unitId = await findRootUnitId(tx.db)
+  tx.require('set', 'OfficeParameter', {keeper: ruleSubject.keeper ?? null, unitId})
+  // A rule has no row to lock. Rule changes take this lock too, so the order of its parameters is checked in turn.
+  if (unitId) await lockProvince(tx.db, unitId)
   const own = change.shipped ? null : change.value
   if (!change.shipped && own === null) throw invalidField('value', 'form.required')
   const from = change.from ?? tx.today

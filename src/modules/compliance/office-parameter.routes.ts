@@ -24,6 +24,7 @@ import {
   type RuleSetting,
   resolveParameterPeriods,
 } from './office-parameter.ts'
+import {listParameterOrderProblems} from './parameter-order.invariants.ts'
 import {buildCitationView} from './result.page.ts'
 import {buildResultViewContext, type ResultViewContext} from './result-view.ts'
 import {listRuleSubjects} from './rule-subject.ts'
@@ -60,6 +61,12 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
       value: getRuleSettingOnDate(resolveParameterPeriods(rows), setting, deps.clock.today()),
     }),
     version: ({rows}) => rows.at(-1)?.version ?? 0,
+    async check({value, shipped, from, to}, {setting: {rule, name}}) {
+      if (from === undefined || to === undefined || (!shipped && typeof value !== 'number')) return []
+      const own = {value: shipped ? null : String(value), fromDay: from ?? deps.clock.today(), toDay: to}
+      const problems = await listParameterOrderProblems(deps, rule.id, {values: [{ruleId: rule.id, name, ...own}]})
+      return problems.map((problem) => ({...problem, field: 'value'}))
+    },
     questions: ({setting: {name, shipped}}, {value, shipped: restores}) =>
       restores || value === null ? [] : listUnusualValueWarnings(name, value, shipped),
     view: 'compliance/parameter/show',

@@ -26,16 +26,20 @@ export function isSettingLockedOnDate({rule, name}: RuleSetting, day: Day): bool
   return fixedFrom !== undefined && fixedFrom <= day
 }
 
+/** An office-defined value as it is stored, or as a form is about to store it. */
+export type ParameterValueRow = Pick<OfficeParameterTable, 'ruleId' | 'name' | 'value' | 'fromDay' | 'toDay'> &
+  Partial<Pick<OfficeParameterTable, 'setByName' | 'reason'>>
+
 /**
  * Resolves the history of office-defined values into periods that do not overlap. `rows` must be in the order in which
  * they were set.
  */
-export function resolveParameterPeriods(rows: readonly OfficeParameterTable[]): OfficeDefinedParameterValue[] {
+export function resolveParameterPeriods(rows: readonly ParameterValueRow[]): OfficeDefinedParameterValue[] {
   const payload = Map.groupBy(rows, ({ruleId, name}) => `${ruleId} ${name}`)
   return [...payload.values()].flatMap(splitIntoPeriods)
 }
 
-function splitIntoPeriods(rows: readonly OfficeParameterTable[]): OfficeDefinedParameterValue[] {
+function splitIntoPeriods(rows: readonly ParameterValueRow[]): OfficeDefinedParameterValue[] {
   const edges = rows.flatMap(({fromDay, toDay}) => (toDay === null ? [fromDay] : [fromDay, addDays(toDay, 1)]))
   const starts = [...new Set(edges)].sort()
   return starts.flatMap((from, place) => {
@@ -43,7 +47,8 @@ function splitIntoPeriods(rows: readonly OfficeParameterTable[]): OfficeDefinedP
     if (!row || row.value === null) return []
     const next = starts[place + 1]
     const to = next === undefined ? null : addDays(next, -1)
-    return {rule: row.ruleId, name: row.name, value: Number(row.value), from, to, who: row.setByName, why: row.reason}
+    const {ruleId: rule, name, setByName: who = '', reason: why = ''} = row
+    return {rule, name, value: Number(row.value), from, to, who, why}
   })
 }
 

@@ -34,15 +34,17 @@ export const listApprovedRuleChanges = (db: Reader) => selectApprovedChanges(db)
 
 export const ruleChangeById = (db: Reader, id: string) => rowById(db, 'ruleChange', id)
 
-/** Lists a rule's changes, earliest first, except withdrawn ones. */
-export const listChangesOfRule = (db: Reader, ruleId: string) =>
+/** Lists the changes of some rules, earliest first, except withdrawn ones. */
+export const listChangesOfRules = (db: Reader, ruleIds: readonly string[]) =>
   db
     .selectFrom('ruleChange')
     .selectAll()
-    .where('ruleId', '=', ruleId)
+    .where('ruleId', 'in', ruleIds)
     .where('state', '<>', 'withdrawn')
     .orderBy('id')
     .execute()
+
+export const listChangesOfRule = (db: Reader, ruleId: string) => listChangesOfRules(db, [ruleId])
 
 export const deleteChangeImpact = (db: Writer, changeId: string) =>
   db.deleteFrom('ruleImpact').where('changeId', '=', changeId).execute()

@@ -26,6 +26,7 @@ import {
   parameterValuesOnDate,
   setOfficeDefinedValues,
   validateParameterChange,
+  validateParameterOrder,
 } from './numbers.ts'
 import {
   captureSubmittedForm,
@@ -127,7 +128,10 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
       }
     },
     version: ({rows}) => rows.length,
-    check: validateParameterChange,
+    check: async (input, record) => [
+      ...validateParameterChange(input, record),
+      ...(await validateParameterOrder(deps, input, record)),
+    ],
     questions: listParameterChangeWarnings,
     async run(tx, record, input, {version}) {
       if (input.source === 'office') return setOfficeDefinedValues(tx, deps, record, input, version).then(() => null)

@@ -1,5 +1,6 @@
 // Changes to a rule's numeric parameters. A value from a legal text needs a second person's approval, and an
 // office-defined value is set directly by the responsible role.
+
 import {can, type Deps, type Tx} from '#core'
 import {isLegalBasisUnconfirmed, type Rule} from '#core/rules'
 import {conflict, type Message, type Problem} from '#lib'
@@ -14,6 +15,7 @@ import {
   isSettingLockedOnDate,
   resolveParameterPeriods,
 } from '../office-parameter.ts'
+import {listParameterOrderProblems} from '../parameter-order.invariants.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 import {type changeParametersFields, type confirmRuleFields, latestNumericParameters} from './change.fields.ts'
 import {toBilingualRuleWording} from './rule-ownership.ts'
@@ -72,6 +74,25 @@ export function validateParameterChange(input: Partial<ParametersInput>, record:
     wrong ? buildFieldError(wrong.field === 'to' ? 'to' : 'fromDay', wrong.key) : [],
     scans.length > 0 ? buildFieldError('scans', 'ruleChange.problem.onlyText') : [],
   ].flat()
+}
+
+/** Lists the parameters that the typed values would put out of order. */
+export async function validateParameterOrder(
+  deps: Deps,
+  input: Partial<ParametersInput>,
+  record: RuleParameterContext,
+) {
+  const {source, fromDay, to: toDay = null} = input
+  if (!fromDay) return []
+  const {id: ruleId, title, remedy} = record.rule
+  const changed = listChangedParameters(record, input)
+  const values = changed.map(({key: name, value}) => ({ruleId, name, value: String(value), fromDay, toDay}))
+  if (source === 'office') return listParameterOrderProblems(deps, ruleId, {values})
+  const numbers = Object.fromEntries(changed.map(({key, value}) => [key, value]))
+  const content = JSON.stringify({kind: 'numbers', numbers, title, remedy})
+  return listParameterOrderProblems(deps, ruleId, {
+    changes: [{id: 'draft', state: 'draft', ruleId, kind: 'numbers', fromDay, content, shippedFingerprint: null}],
+  })
 }
 
 export function listParameterChangeWarnings(record: RuleParameterContext, input: ParametersInput): Message[] {
