@@ -101,7 +101,7 @@ async function seedControlReport(deps: Deps, unitId: string, agencies: string[],
     addressee: 'ปลัดกระทรวงมหาดไทย',
     rows: (await listAssessmentRowsOfReport(deps.db, id)).map((it) => it.id),
   }
-  await on(68)?.(secretary, (tx) => mergeAssessmentsIntoReport(tx, id, merged, version))
+  await on(68)?.(secretary, (tx, then) => mergeAssessmentsIntoReport(tx, then, id, merged, version))
   await on(76)?.('chief-auditor', async (tx, then) => {
     const observations = text.reviewObservations
     await saveControlReviewDraft(tx, id, {opinion: 'with-observations', risksSeen: null, observations}, 0)

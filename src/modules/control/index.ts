@@ -1,4 +1,5 @@
 // Internal control and risk management: what agencies assess, auditors review and the governor certifies.
+
 import {canSome, type Module} from '#core'
 import {dutySubject} from '#modules/duties'
 import {defaultDeadlineLabel} from '#services/calendar'
@@ -10,9 +11,11 @@ import {assessmentSubject, controlPath, reportSubject} from './control.ts'
 import {documents} from './documents.ts'
 import {controlDisclosurePages} from './live.ts'
 import {riskPlanBriefing} from './plan/briefing.ts'
+import {riskPlanDateOrder} from './plan/plan.invariants.ts'
 import {riskPlans} from './plan/plan.store.ts'
-import {reportDateOrder} from './report/report.invariants.ts'
+import {reportDateOrder, reviewDateOrder} from './report/report.invariants.ts'
 import {controlReports, controlReviews} from './report/report.store.ts'
+import {controlReportTexts} from './report/report.texts.ts'
 import {loadControlPanelsForDutyYear} from './routes.ts'
 import {reportRuleSubject, yearlyControlReportDuty, yearlyRiskPlanDuty} from './rule-subject.ts'
 import {assessmentDeadlines, planTasks, reportTasks} from './tasks.ts'
@@ -31,7 +34,8 @@ export const control: Module = {
     },
   ],
   records: {...controlReports.record, ...controlReviews.record, ...assessments.record, ...riskPlans.record},
-  invariants: [reportDateOrder],
+  invariants: [reportDateOrder, reviewDateOrder, riskPlanDateOrder],
+  proposedTexts: {read: async () => [controlReportTexts]},
   ruleSubjects: [reportRuleSubject, yearlyControlReportDuty, yearlyRiskPlanDuty],
   calendar: {deadline: defaultDeadlineLabel},
   tasks: [

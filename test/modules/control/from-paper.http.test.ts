@@ -60,6 +60,18 @@ test('an agency’s assessment that was submitted on paper is dated by its lette
   t.is(await withdraw(first.own), 409)
 })
 
+test('an agency’s letter cannot be redated to a day after the auditors reviewed it', async (t) => {
+  const {auditor, second, send, call, record, correct} = await officeOf(t)
+  const {report, first, merge} = await call()
+  await first.write()
+  t.is(await record(first.own), 303)
+  await merge()
+  await send(auditor, `${report}/review`, {opinion: 'adequate'})
+  await send(second, `${report}/review/signature`, {signedOn: '25/11/2569'})
+  t.is(await correct(first.own, '26/11/2569'), 422)
+  t.is(await correct(first.own, '25/11/2569'), 303)
+})
+
 test('a report signed and sent on paper needs no agency assessment or review in Mukda', async (t) => {
   const {secretary, send, call, live, record, correct, withdraw} = await officeOf(t)
   const {report, state} = await call()

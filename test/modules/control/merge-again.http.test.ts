@@ -26,13 +26,13 @@ async function setUpMergedReport(t: ExecutionContext, typed: Record<string, stri
     t.is(await (await openRenderedForm(secretary.client, path)).submit(fields), 'saved')
   await merge({verdict: 'adequate', ...typed})
   async function readForm() {
-    const {form, callout} = await readControlPage(secretary, path)
-    const changes: string[] = callout?.items.map(({text}: {text: string}) => text) ?? []
-    return {environment: form.fields.environment.value, changes}
+    const {value, proposal} = (await readControlPage(secretary, path)).form.fields.environment
+    const changes: string[] = proposal.difference?.notes ?? []
+    return {environment: value, changes}
   }
   const print = async () => (await secretary.client.get(`${report}/print/4`)).text
   const sendBack = () => send(secretary, `${first.own}/return`, {returnedWords: 'โปรดแก้ไข'})
-  return {deps, secretary, path, merge, review, state, readForm, print, sendBack, submitText}
+  return {deps, secretary, report, path, merge, review, state, readForm, print, sendBack, submitText}
 }
 
 test('an agency’s corrected text replaces its merged text, in the form and in the printed Por Kor 4', async (t) => {
@@ -40,6 +40,7 @@ test('an agency’s corrected text replaces its merged text, in the form and in 
   await sendBack()
   await submitText(corrected)
   t.deepEqual(await readForm(), {environment: `${quote(corrected)}\n${otherQuote}`, changes: []})
+  t.notRegex(await print(), /ข้อความเดิม/, 'before the second merge')
   await merge()
   t.regex(await print(), /ข้อความที่แก้ไข/)
   t.notRegex(await print(), /ข้อความเดิม/)
@@ -51,51 +52,58 @@ test('a returned agency is no longer quoted, until it submits again', async (t) 
   await merge()
   t.false((await print()).includes(String(agencyNames[0])))
   await submitText(corrected)
-  t.deepEqual(await readForm(), {environment: `${otherQuote}\n${quote(corrected)}`, changes: []})
+  t.deepEqual(await readForm(), {environment: `${quote(corrected)}\n${otherQuote}`, changes: []})
 })
 
-test('text that the secretary has edited stays, and the form shows the agency’s return or correction', async (t) => {
-  const environment = `${quote(original)} ครบทุกกลุ่มงาน`
-  const {secretary, path, merge, readForm, sendBack, submitText} = await setUpMergedReport(t, {environment})
-  await sendBack()
-  const returned = await readForm()
-  t.like(returned, {environment, changes: {length: 1}})
-  t.regex(String(returned.changes), /สำนักงานคลัง.*สภาพแวดล้อม.*โปรดตัด/)
-  await submitText(corrected)
-  const resubmitted = await readForm()
-  t.like(resubmitted, {environment, changes: {length: 1}})
-  t.true(String(resubmitted.changes).endsWith(corrected))
-  t.regex((await secretary.client.get(path)).text, /ทบทวนคำสั่ง &lt;ใหม่&gt; แล้ว/)
-  await merge()
-  t.deepEqual(await readForm(), {environment, changes: []})
-})
+const ownLine = 'จังหวัดมีคำสั่งมอบหมายงานครบทุกหน่วยงาน'
+const edited = `${ownLine}\n${quote(original)}\n${otherQuote}`
 
-test('submitting an agency’s outdated text from a form that was opened earlier raises a question', async (t) => {
-  const {secretary, path, sendBack, submitText} = await setUpMergedReport(t)
+for (const [choice, environment] of Object.entries({
+  keep: edited,
+  apply: `${ownLine}\n${quote(corrected)}\n${otherQuote}`,
+  take: `${quote(corrected)}\n${otherQuote}`,
+}))
+  test(`an edited text is merged again only after the secretary answers an agency’s correction with “${choice}”`, async (t) => {
+    const {secretary, path, merge, readForm, sendBack, submitText} = await setUpMergedReport(t, {environment: edited})
+    await sendBack()
+    await submitText(corrected)
+    t.like(await readForm(), {environment: edited, changes: {length: 4}})
+    t.regex((await secretary.client.get(path)).text, /ทบทวนคำสั่ง &lt;ใหม่&gt; แล้ว/)
+    t.regex(await (await openRenderedForm(secretary.client, path)).submit(), /^422/)
+    await merge({'difference:environment': choice})
+    t.deepEqual(await readForm(), {environment, changes: []})
+  })
+
+test('an untouched text from a form that was opened before an agency’s correction is merged as corrected', async (t) => {
+  const {secretary, path, print, sendBack, submitText} = await setUpMergedReport(t)
+  const earlier = await openRenderedForm(secretary.client, path)
   await sendBack()
   await submitText(corrected)
   const {form} = await readControlPage(secretary, path)
-  const input = {...controlComponentsInput, addressee: 'ปลัด', verdict: 'adequate', confirmed: 'none'}
-  const rest = {rows: form.fields.rows.options[0].value, version: String(form.version)}
-  const post = (text: string) => secretary.client.post(path, {...input, ...rest, environment: quote(text)})
-  t.regex((await post(original)).text, /ยังมีข้อความเดิมของสำนักงานคลัง/)
-  t.is((await post(corrected)).status, 303)
+  t.is(await earlier.submit({version: String(form.version)}), 'saved')
+  t.regex(await print(), /ข้อความที่แก้ไข/)
+  t.notRegex(await print(), /ข้อความเดิม/)
 })
 
-test('a report that an earlier version merged keeps its review, and shows a later correction', async (t) => {
-  const {deps, merge, review, state, readForm, sendBack, submitText} = await setUpMergedReport(t)
+test('a text that an earlier release merged is checked before submission, and keeping it keeps the review', async (t) => {
+  const {deps, secretary, report, path, merge, review, state, readForm} = await setUpMergedReport(t, {
+    environment: edited,
+  })
   await writeFixtureInTransaction(deps, async (db) => {
     const {content} = await db.selectFrom('controlReport').select('content').executeTakeFirstOrThrow()
-    const earlier = JSON.stringify({...JSON.parse(String(content)), quoted: undefined})
+    const {province, rows, leftOut, sent, missing, ...rest} = JSON.parse(String(content))
+    const quoted = [{assessmentId: 'earlier', agency: agencyNames[0], fingerprints: {environment: '3:abc'}}]
+    const earlier = JSON.stringify({province, rows, leftOut, sent, missing, quoted, ...rest})
     await db.updateTable('controlReport').set({content: earlier}).execute()
+    await db.deleteFrom('textBasis').execute()
   })
   await review()
   const reviewed = await state()
-  await merge()
+  t.like(await readForm(), {environment: edited, changes: {length: 1}})
+  t.true((await secretary.client.get(`${report}/proposal`)).location?.startsWith(path))
+  const {version} = await readControlPage(secretary, report)
+  t.is((await secretary.client.postJson(`${report}/proposal`, {route: 'governor', version})).status, 409)
+  await merge({'difference:environment': 'keep'})
   t.is(await state(), reviewed)
-  await sendBack()
-  await submitText(corrected)
-  const {changes} = await readForm()
-  t.is(changes.length, 1)
-  t.true(String(changes).endsWith(corrected))
+  t.is((await secretary.client.postJson(`${report}/proposal`, {route: 'governor', version})).status, 200)
 })

@@ -17,7 +17,7 @@ import {
   withdrawPriorPaperApproval,
 } from '#services/approvals'
 import {type DatedSignature, recordSignature, type SignatureHandler} from '#services/signatures'
-import {addMonths, type Day, fiscalYearStart} from '#thai'
+import {addMonths} from '#thai'
 import type {Input} from '#web'
 import {controlApprovalTypes, maxControlRows, riskPlanPath, riskPlanSubject} from '../control.ts'
 import type {ControlPaperApproval} from '../from-paper.ts'
@@ -216,12 +216,6 @@ export const riskPlanApprovalOnPaperHandler: SignatureHandler = {
   },
 }
 
-function assertReportable({approvedOn, fiscalYear}: RiskPlanTable, doneOn: Day): void {
-  const startsOn = fiscalYearStart(fiscalYear)
-  const day = approvedOn !== null && approvedOn > startsOn ? approvedOn : startsOn
-  if (doneOn < day) throw invalidField('doneOn', 'control.problem.reportTooEarly', {day})
-}
-
 /**
  * Records the first report on a plan's results, which the governor saw on paper before it was entered.
  * @throws Refusal conflict: a risk has no result, or the plan was reported on before; invalid at `doneOn`
@@ -237,7 +231,6 @@ export async function recordRiskResultsFromPaper(
   assertVersionUnchanged(plan, version)
   if (plan.reportedOn !== null) throw conflict('control.problem.reportedBefore')
   await requireResults(tx.db, id)
-  assertReportable(plan, input.doneOn)
   const earlier = await recordSignature(tx, deps, 'risk-results-reported', {subjectId: id, unitId: plan.unitId}, input)
   await riskPlans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
   await submitForApproval(tx, deps, {
@@ -255,7 +248,6 @@ export const riskResultsOnPaperHandler: SignatureHandler = {
   power: createApprovalSigningPolicyLoader(controlApprovalTypes.results),
   async correct(tx, entry, facts, deps) {
     const plan = await lockAsSigned(tx, entry)
-    assertReportable(plan, facts.doneOn)
     await riskPlans.change(tx, plan, {signedOn: facts.doneOn, signatureId: entry.id, reportedOn: facts.doneOn})
     await correctPriorPaperApproval(tx, deps, entry, facts)
   },

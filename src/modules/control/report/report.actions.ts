@@ -7,18 +7,20 @@ import {
   type ReasonOnlyInput,
   type Tx,
 } from '#core'
-import {conflict, invalidField} from '#lib'
+import {conflict, invalid, invalidField} from '#lib'
 import {type DirectoryUnit, isSubunitWithinOffice, loadUnitDirectoryOnDate} from '#modules/personnel'
 import {type ApprovalSubmissionInput, submitForApproval, withdrawReturnedRequest} from '#services/approvals'
+import type {ProposalAnswers} from '#services/proposed-texts'
 import {listPaperEntries} from '#services/signatures'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
+import {buildFieldError} from '#web/fields'
 import {assessments, listAssessmentRowsOfReport, listReportAssessments} from '../assessment/assessment.store.ts'
-import {controlApprovalTypes, mapControlComponents, reportSubject} from '../control.ts'
+import {controlApprovalTypes, controlComponentsWithConclusion, mapControlComponents, reportSubject} from '../control.ts'
 import type {AssessmentTable, ReportTable} from '../tables.ts'
 import {findLastApproval} from '../year.store.ts'
-import {fingerprintAssessments} from './quoted-texts.ts'
 import {controlReports, controlReviews, findControlReview} from './report.store.ts'
+import {controlReportTexts} from './report.texts.ts'
 import {
   type consolidatedReportFields,
   getManagementControlConclusion,
@@ -141,12 +143,19 @@ export async function loadAssessmentsToMerge(db: Reader, reportId: string) {
 
 export async function mergeAssessmentsIntoReport(
   tx: Tx,
+  deps: Deps,
   id: string,
   input: Input<typeof consolidatedReportFields>,
   version: number,
+  answers?: ProposalAnswers,
 ) {
   const report = await lockOpenReport(tx, id, version)
-  const {rows: ticked, verdict: text, ...texts} = input
+  const {rows: ticked, verdict: text, addressee, ...typed} = input
+  const saved = await controlReportTexts.save(tx, deps, report, typed, answers)
+  // A difference that the form could not show yet must not lose the typed text. It stops the submission instead.
+  const texts = await controlReportTexts.freeze(tx, deps, {...report, ...saved}, {isSigned: true})
+  const empty = controlComponentsWithConclusion.filter((name) => !texts[name])
+  if (empty.length > 0) throw invalid(empty.map((name) => buildFieldError(name, 'form.required')))
   const chosen = new Set(ticked)
   const verdict = text ?? getManagementControlConclusion(parseMergedReport(report)) ?? 'adequate'
   const {sent, lines, missing} = await loadAssessmentsToMerge(tx.db, id)
@@ -155,15 +164,16 @@ export async function mergeAssessmentsIntoReport(
   const leftOut = lines.filter((row) => !chosen.has(row.id))
   const province = (await loadUnitDirectoryOnDate(tx.db)).get(report.unitId)?.name ?? ''
   const merged: MergedReport = {province, rows, leftOut: leftOut.map((row) => row.id), sent: sent.length, missing}
-  // Adding fingerprints to an otherwise unchanged report would void its review.
-  if (report.state === 'collecting' || parseMergedReport(report)?.quoted) merged.quoted = fingerprintAssessments(sent)
+  // Removing the old fingerprints from an otherwise unchanged report would void its review.
+  const quoted = report.state !== 'collecting' && parseMergedReport(report)?.quoted
+  if (quoted) merged.quoted = quoted
   const called = new Set((await listReportAssessments(tx.db, id)).map(({unitId}) => unitId))
   const uncalled = (await listAssessableAgencies(tx.db, report.unitId)).filter((unit) => !called.has(unit.id)).length
   if (uncalled > 0) merged.uncalled = uncalled
   if (verdict === 'inadequate') merged.inadequate = true
   const amends = parseMergedReport(report)?.amends
   if (amends) merged.amends = amends
-  const changes = {...texts, content: JSON.stringify(merged)}
+  const changes = {...texts, addressee, content: JSON.stringify(merged)}
   if (report.state !== 'collecting' && !hasChangedFields(report, changes)) return
   const after = {verdict, rowsMerged: rows.length, ...(leftOut.length > 0 && {leftOut: leftOut.map(({risk}) => risk)})}
   await controlReports.change(tx, report, {...changes, state: 'merged'}, 'merged', {after})
@@ -179,6 +189,7 @@ export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Appro
   const report = await lockOpenReport(tx, id, version)
   if (report.state !== 'reviewed') throw conflict('control.problem.notReviewed')
   if (tx.today < fiscalYearEnd(report.fiscalYear)) throw conflict('control.problem.yearNotOver')
+  await controlReportTexts.requireReviewed(tx, deps, report)
   await controlReports.change(tx, report, {state: 'proposed'}, 'proposed')
   return submitForApproval(tx, deps, {matter: controlApprovalTypes.certificate, subjectId: id, ...input})
 }

@@ -39,6 +39,7 @@ import {
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {listControlReportFacts} from './report.facts.ts'
 import {controlReports, findControlReview, reportById} from './report.store.ts'
+import {controlReportTexts} from './report.texts.ts'
 import {isDisputedByAuditors, type MergedReport, parseMergedReport} from './report.ts'
 
 export const chiefAuditorTitle = 'หัวหน้าหน่วยงานตรวจสอบภายใน'
@@ -157,9 +158,11 @@ const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
     const toSign = {matter: controlApprovalTypes.certificate, subjectId: id, unitId, day: on}
     const {lines} = await findExpectedSigner(deps, db, toSign)
     const signing = {signature, on, unsigned: lines, isUp: report.state === 'proposed'}
+    const texts = report.state === 'collecting' && (await controlReportTexts.resolve(deps, db, report))
+    const current = {...report, ...texts}
     const leaf = merged.onPaper
       ? {form: `แบบ ปค.${form}`, head: [titleOf(form, report, merged)], blocks: [textBlock(paperOnlyFormPlaceholder)]}
-      : await withSubmittedBlocks(db, id, signedByGovernor[form](report, merged, await findControlReview(db, id)))
+      : await withSubmittedBlocks(db, id, signedByGovernor[form](current, merged, await findControlReview(db, id)))
     return buildControlDocument(titleOf(form, report, merged), reportPath(id), [leaf], signing)
   },
   unkept: unarchivedDocumentsQuery(`control-form-${form}`, 'controlReport', 'signedOn'),

@@ -3,6 +3,7 @@ import {type Action, can, type Reader, type Translate} from '#core'
 import {forbidden, notFound, pluckIds} from '#lib'
 import {offerRequestSigners, paperApprovalFields, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument, signerNote} from '#services/documents'
+import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
 import {createSignerWidgets} from '#services/signatures'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
@@ -18,26 +19,19 @@ import {
 } from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
 import {listReportAssessments} from '../assessment/assessment.store.ts'
-import {
-  assessmentPath,
-  controlApprovalTypes,
-  controlPath,
-  reportPath,
-  reportSubject,
-  reviewSubject,
-} from '../control.ts'
+import {controlApprovalTypes, controlPath, reportPath, reportSubject, reviewSubject} from '../control.ts'
 import {controlApprovalRequestForm, createControlFormGroup, createEditableProvinceIdLoader} from '../forms.ts'
 import {showControlRecord} from '../page.ts'
 import {showScanCoverSheetIfOnPaper} from '../scanned-form.ts'
 import {buildUnverifiedWordingWarnings} from '../sheet.ts'
 import type {ReportTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
-import {updateQuotations} from './quoted-texts.ts'
 import * as act from './report.actions.ts'
 import {reportDateOrder} from './report.invariants.ts'
 import {reportPage} from './report.page.ts'
 import {controlReportPrintTemplates} from './report.paper.ts'
 import {controlReports, findControlReview} from './report.store.ts'
+import {controlReportTexts} from './report.texts.ts'
 import {
   consolidatedReportFields,
   controlReportFormNumbers,
@@ -91,23 +85,10 @@ function mergeValues(report: ReportToMerge) {
   const merged = parseMergedReport(report)
   const leftOut = new Set(merged?.leftOut)
   return {
-    ...updateQuotations(report).texts,
     verdict: getManagementControlConclusion(merged),
     addressee: report.addressee ?? 'ปลัดกระทรวงมหาดไทย',
     rows: pluckIds(report.lines).filter((id) => !leftOut.has(id)),
   }
-}
-
-/** Builds the notice of the agencies' changes to texts that the secretary has edited, or null if there are none. */
-function buildUnappliedChangesNotice(report: ReportToMerge, t: Translate) {
-  const items = updateQuotations(report).unapplied.map(({assessmentId, agency, component, text}) => {
-    const values = {agency, component: t(`control.field.${component}`), text: text ?? ''}
-    return {
-      text: t(text === null ? 'control.quotation.withdrawn' : 'control.quotation.corrected', values),
-      href: assessmentPath(assessmentId),
-    }
-  })
-  return items.length > 0 ? {tone: 'attention', title: t('control.quotation.title'), text: null, items} : null
 }
 
 export const reportRoutes: PageRouteRegistrar = (router, deps) => {
@@ -201,21 +182,17 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
       return {rows: field.custom<string[]>({kind: 'checkboxes', options}, schema)}
     },
     values: mergeValues,
-    page: (report, t) => ({callout: buildUnappliedChangesNotice(report, t)}),
-    questions: (report, input) => [
-      ...(input.verdict || parseMergedReport(report) ? [] : [{key: 'control.noVerdict'}]),
-      ...updateQuotations(report, input).outdated.map((agency) => ({
-        key: 'control.quotation.outdated',
-        values: {agency},
-      })),
-    ],
+    proposes: createFormProposals<ReportTable>(deps, controlReportTexts),
+    questions: (report, input) => (input.verdict || parseMergedReport(report) ? [] : [{key: 'control.noVerdict'}]),
     version: ({version}) => version,
-    run: (tx, {id}, input, {version}) => act.mergeAssessmentsIntoReport(tx, id, input, version),
+    run: (tx, {id}, input, {version, ctx}) =>
+      act.mergeAssessmentsIntoReport(tx, deps, id, input, version, readProposalAnswers(ctx)),
   })
   form('propose', {
     path: `${reportRoute}/proposal`,
     load: editable,
     ...controlApprovalRequestForm,
+    elsewhere: (report) => controlReportTexts.findFormToReview(deps, report),
     page: ({id, state}, t) => ({
       callout:
         state === 'reviewed'

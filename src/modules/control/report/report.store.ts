@@ -1,4 +1,4 @@
-import {buildNameLookup, cached, entity, type Reader, rowById, translator} from '#core'
+import {buildNameLookup, cached, entity, type Reader, readInBatches, rowById, translator} from '#core'
 import {reportPath, reportSubject, reviewSubject} from '../control.ts'
 
 export const controlReports = entity('controlReport', {
@@ -32,3 +32,23 @@ export const findControlReview = (db: Reader, reportId: string) =>
 export const listUnsentReports = cached((db) =>
   db.selectFrom('controlReport').selectAll().where('state', 'not in', ['proposed', 'sent']).orderBy('id').execute(),
 )
+
+/** Finds the reports to which these assessments and reviews belong. */
+export async function listReportIdsOfParts(db: Reader, ids: string[]): Promise<string[]> {
+  const rows = await Array.fromAsync(['controlAssessment', 'controlReview'] as const, (table) =>
+    readInBatches(ids, (batch) => db.selectFrom(table).select('reportId').where('id', 'in', batch)),
+  )
+  return rows.flat().map(({reportId}) => reportId)
+}
+
+/** Loads, by report, the date of its signed review and the date on which the last agency submitted. */
+export const loadSignedReviewDates = (db: Reader, reportIds: string[]) =>
+  db
+    .selectFrom('controlReview as review')
+    .innerJoin('controlAssessment as assessment', 'assessment.reportId', 'review.reportId')
+    .select(['review.reportId as id', 'review.signedOn as reviewedOn'])
+    .select(({fn}) => fn.max('assessment.submittedOn').as('lastSubmittedOn'))
+    .where('review.reportId', 'in', reportIds)
+    .where('review.state', '=', 'signed')
+    .groupBy(['review.reportId', 'review.signedOn'])
+    .execute()

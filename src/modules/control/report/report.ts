@@ -14,13 +14,6 @@ export const openReportStates = ['collecting', 'merged', 'reviewed'] as const
 export const isControlReportOpen = ({state}: Pick<ReportTable, 'state'>): boolean =>
   openReportStates.some((each) => each === state)
 
-/** An assessment as it was merged, with the fingerprint of its text for each control component. */
-export type QuotedAssessment = {
-  assessmentId: string
-  agency: string
-  fingerprints: Record<string, string | null>
-}
-
 /** The merged content of a report, with units' names frozen at the time of the merge. */
 export type MergedReport = {
   province: string
@@ -33,7 +26,8 @@ export type MergedReport = {
   sent: number
   /** The names of the agencies that had not submitted their assessment. */
   missing: string[]
-  quoted?: QuotedAssessment[]
+  /** Fingerprints of the agencies' texts, which an earlier release stored. Nothing uses them. */
+  quoted?: {assessmentId: string; agency: string; fingerprints: Record<string, string | null>}[]
   /** The number of agencies that were never asked for an assessment. */
   uncalled?: number
   /** Set if management concludes that internal control is inadequate, which the certificate (ปค.1) then states. */

@@ -4,7 +4,6 @@ import {conflict, invalidField} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {signRecordOnScreen} from '#services/signatures'
 import type {Day} from '#thai'
-import {listReportAssessments} from '../assessment/assessment.store.ts'
 import {reviewSubject} from '../control.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {chiefAuditorTitle, controlReportPrintTemplates} from './report.paper.ts'
@@ -36,16 +35,6 @@ export async function saveControlReviewDraft(tx: Tx, id: string, input: ReviewIn
 }
 
 /**
- * Checks that a review's date is not in the future, and not before the assessments that it covers or the signature of
- * the report being amended.
- */
-async function assertReviewDay(tx: Tx, report: ReportTable, signedOn: Day): Promise<void> {
-  const submissionDays = (await listReportAssessments(tx.db, report.id)).map(({submittedOn}) => submittedOn ?? '')
-  const day = [...submissionDays, parseMergedReport(report)?.amends?.signedOn ?? ''].sort().at(-1) ?? ''
-  if (signedOn < day || signedOn > tx.today) throw invalidField('signedOn', 'control.problem.reviewedOn', {day})
-}
-
-/**
  * Signs the auditors' review of the internal control report (form ปค.6), dated `statedDay` or else today. Signing again
  * with a different date corrects the date.
  */
@@ -54,7 +43,9 @@ export async function signReview(tx: Tx, deps: Deps, id: string, version: number
   if (getReportAndReviewLockVersion(report, review) !== version) throw conflict('control.problem.changedUnseen')
   const isRedated = report.state === 'reviewed' && statedDay !== null && statedDay !== review?.signedOn
   if ((report.state !== 'merged' && !isRedated) || !review) throw conflict('control.problem.nothingToSign')
-  if (statedDay) await assertReviewDay(tx, report, statedDay)
+  // This is no invariant, because the first report's review also serves an amendment unless it is signed again.
+  const day = parseMergedReport(report)?.amends?.signedOn
+  if (statedDay && day && statedDay < day) throw invalidField('signedOn', 'control.problem.beforeFirst', {day})
   const signedOn = statedDay ?? tx.today
   const lines = [`(${tx.actor.name})`, chiefAuditorTitle]
   const target = {subject: reviewSubject, subjectId: review.id, unitId: review.unitId}

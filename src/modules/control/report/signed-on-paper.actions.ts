@@ -1,6 +1,6 @@
 // Records, corrects and withdraws the entry for an internal control report that the governor signed on paper.
 import {can, type Deps, type Tx} from '#core'
-import {conflict, invalidField} from '#lib'
+import {conflict} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   correctPriorPaperApproval,
@@ -10,20 +10,12 @@ import {
 } from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {recordSignature, type SignatureHandler} from '#services/signatures'
-import {type Day, fiscalYearEnd} from '#thai'
 import {controlApprovalTypes, reportSubject} from '../control.ts'
 import type {ControlPaperApproval} from '../from-paper.ts'
-import type {ReportTable} from '../tables.ts'
 import {lockOpenReport, resetReportToCollecting} from './report.actions.ts'
 import {controlReportPrintTemplates} from './report.paper.ts'
 import {controlReports, findControlReview, reportById} from './report.store.ts'
 import {type MergedReport, parseMergedReport} from './report.ts'
-
-function assertSignable(report: ReportTable, doneOn: Day): void {
-  if (doneOn < fiscalYearEnd(report.fiscalYear)) throw invalidField('doneOn', 'control.problem.yearNotOver')
-  const day = parseMergedReport(report)?.amends?.signedOn
-  if (day && doneOn < day) throw invalidField('doneOn', 'control.problem.beforeFirst', {day})
-}
 
 /**
  * Records that the governor signed an internal control report on paper. The content stored in Mukda is treated as the
@@ -32,7 +24,6 @@ function assertSignable(report: ReportTable, doneOn: Day): void {
  */
 export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: ControlPaperApproval, version: number) {
   const report = await lockOpenReport(tx, id, version)
-  assertSignable(report, input.doneOn)
   const earlier = await recordSignature(
     tx,
     deps,
@@ -73,8 +64,6 @@ export const controlReportOnPaperHandler: SignatureHandler = {
   async correct(tx, entry, facts, deps) {
     const report = await controlReports.locked(tx, entry.subjectId, null)
     const {doneOn: on} = facts
-    assertSignable(report, on)
-    if (report.sentOn && report.sentOn < on) throw invalidField('doneOn', 'control.problem.afterSending')
     await controlReports.change(tx, report, {signedOn: on, signatureId: entry.id})
     await correctPriorPaperApproval(tx, deps, entry, facts)
     for (const form of [1, 4, 5] as const)
