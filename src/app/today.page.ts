@@ -56,13 +56,17 @@ const formatDateWithWeekday = (day: Day, lang: Lang, t: Translate): string =>
   t('home.date', {weekday: t(`setting.weekday.${weekdayOf(day)}`), day: formatDay(day, lang, 'long')})
 
 /** Says when a task is due, or for how long it has waited. */
-function describeTiming({section, kind, dueOn, cameOn}: QueuedTask, {today, lang, t}: TodayPageContext) {
+function describeTiming(
+  {section, kind, dueOn, isOverdueToday, cameOn}: QueuedTask,
+  {today, lang, t}: TodayPageContext,
+) {
   if (section === 'running') return {when: t('home.running'), tone: 'info'}
   if (!dueOn) {
     const days = cameOn ? daysBetween(cameOn, today) : 0
     return {when: days > 0 ? t('home.waited', {count: days}) : null, tone: section === 'overdue' ? 'danger' : 'quiet'}
   }
   if (dueOn < today) return {when: t('home.daysLate', {count: daysBetween(dueOn, today)}), tone: 'danger'}
+  if (isOverdueToday) return {when: t('home.overdueToday'), tone: 'danger'}
   if (dueOn === today) return {when: t(kind === 'meeting' ? 'home.today' : 'home.dueToday'), tone: 'attention'}
   if (kind === 'meeting') return {when: t('home.inDays', {count: daysBetween(today, dueOn)}), tone: 'quiet'}
   return {when: t('home.dueOn', {day: formatDay(dueOn, lang, 'short')}), tone: 'quiet'}

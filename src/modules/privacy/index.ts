@@ -6,12 +6,15 @@ import {defaultDeadlineLabel} from '#services/calendar'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {audienceWithPermission, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import {processingActivities} from './activity/activity.store.ts'
+import {breachStepOrder} from './breach/breach.invariants.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
+import {createDeadlineListener} from './deadline.actions.ts'
 import {documents} from './documents.ts'
 import {processingActivitiesReport, yearlyPrivacyReport} from './live.store.ts'
 import {privacyPath} from './privacy.ts'
 import {privacyRecordsStartDateSource} from './records-begin.store.ts'
+import {requestDateOrder} from './request/request.invariants.ts'
 import {dataRequests} from './request/request.store.ts'
 import {ownDataRequestLinks} from './request/request.ts'
 import {breachRuleSubject, requestRuleSubject} from './rule-subject.store.ts'
@@ -34,6 +37,8 @@ export const privacy: Module = {
   ],
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...processingActivities.record, ...dataRequests.record, ...breaches.record},
+  invariants: [requestDateOrder, breachStepOrder],
+  listeners: (deps) => [createDeadlineListener(deps)],
   ruleSubjects: [requestRuleSubject, breachRuleSubject],
   calendar: {deadline: defaultDeadlineLabel},
   tasks: [

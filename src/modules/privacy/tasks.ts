@@ -77,6 +77,7 @@ const buildBreachTask = (row: BreachTable, step: string): Task => ({
   about: {key: 'privacy.about', values: {name: row.title}},
   href: breachPath(row.id),
   form: `${breachPath(row.id)}/${step}`,
+  ...(step === 'notice' && {dueAt: row.dueAt}),
 })
 
 /** Words a breach's deadline as the first notice that is still to be sent. */

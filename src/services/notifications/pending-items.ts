@@ -52,7 +52,8 @@ function toNoticeItems({keys, clock}: Deps, module: Module, it: Task, near: Day)
   const which = it.count === undefined ? [it.href, day] : it.label.values
   const keyOf = (...more: unknown[]) =>
     blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)
-  const urgencyOf = (dueOn: Day | null) => (dueOn === null || dueOn > near ? null : dueOn < today ? 'late' : 'near')
+  const urgencyOf = (dueOn: Day | null) =>
+    dueOn === null || dueOn > near ? null : dueOn < today || it.isOverdueToday ? 'late' : 'near'
   // Replace links to `/health` with the home page. A signed-out recipient who opened `/health` would get the response
   // meant for monitoring tools, instead of the sign-in page.
   const href = it.href.startsWith('/health') ? '/' : it.href

@@ -1,4 +1,6 @@
 import {type Caller, type Deps, listEnabledModules, type Module} from '#core'
+import type {Clock} from '#lib'
+import {bangkokDay} from '#thai'
 import type {CallerWithAccount} from './source.ts'
 import type {Task} from './task.ts'
 
@@ -11,6 +13,17 @@ type Options = {
 
 const hasAccount = (caller: Caller): caller is CallerWithAccount => caller.actor.accountId !== null
 
+/** Whether a deadline that is counted in hours has passed. Dates are compared first, because a demo's date is fixed. */
+export const isInstantOverdue = (dueAt: string, clock: Clock): boolean =>
+  bangkokDay(dueAt) === clock.today() ? dueAt < clock.now() : bangkokDay(dueAt) < clock.today()
+
+/** An approved exception moves `dueOn` to another day, and `dueAt` then no longer counts. */
+function markIfOverdueToday(task: Task, clock: Clock): Task {
+  const {dueOn, dueAt} = task
+  const isOverdue = dueAt && dueOn === clock.today() && dueOn === bangkokDay(dueAt) && isInstantOverdue(dueAt, clock)
+  return isOverdue ? {...task, isOverdueToday: true} : task
+}
+
 /**
  * Collects a user's tasks. All relevant sources are queried concurrently, so that a database server can work in
  * parallel.
@@ -19,7 +32,8 @@ export async function collectTasks(deps: Deps, caller: Caller, options: Options 
   if (!hasAccount(caller)) return []
   const {modules = listEnabledModules(deps, caller), onError} = options
   const sources = modules.flatMap(({tasks = []}) => tasks).filter(({concerns}) => concerns(caller, deps))
-  return (await Promise.all(sources.map(({read}) => read(deps, caller).catch(onError)))).flat()
+  const tasks = (await Promise.all(sources.map(({read}) => read(deps, caller).catch(onError)))).flat()
+  return tasks.map((task) => markIfOverdueToday(task, deps.clock))
 }
 
 /**

@@ -39,9 +39,12 @@ function chooseSection({isRunning, kind, dueOn, tone}: Task, today: Day): TaskQu
   return dueOn && dueOn > addDays(today, taskQueueLookaheadDays) ? 'later' : 'soon'
 }
 
-function chooseHeading({isRunning, kind, notice, dueOn, cameOn, tone}: Task, today: Day): QueuedTask['heading'] {
+function chooseHeading(
+  {isRunning, kind, notice, dueOn, isOverdueToday, cameOn, tone}: Task,
+  today: Day,
+): QueuedTask['heading'] {
   if (isRunning || kind === 'signature') return 'waiting'
-  if (dueOn ? dueOn < today : tone === 'breached') return 'overdue'
+  if (dueOn ? dueOn < today || isOverdueToday : tone === 'breached') return 'overdue'
   if (kind === 'request' || notice === 'meeting') return 'waiting'
   // Undated work that nobody has sent or asked for comes after the week's deadlines, so that it hides nothing overdue.
   if (!dueOn) return cameOn || notice ? 'waiting' : 'soon'

@@ -70,6 +70,10 @@ export type Task = {
   /** The number of records that a summary task stands for. `dueOn` is then their earliest due date. */
   count?: number
   dueOn?: Day | null
+  /** The instant on `dueOn` at which a deadline ends, if it is counted in hours. */
+  dueAt?: string
+  /** Set by `collectTasks` on the day on which `dueAt` passes, from that instant. */
+  isOverdueToday?: true
   cameOn?: Day
   /** Identifies the obligation. If several tasks have the same value, the Today page shows only the most urgent. */
   duty?: string

@@ -2,7 +2,7 @@ import test from 'ava'
 import * as fc from 'fast-check'
 import {addHoursToInstant} from '#modules/privacy/breach/breach.ts'
 import {runJobs} from '#services/jobs'
-import {addDays, bangkokDateTime, bangkokDay, formatDay} from '#thai'
+import {addDays, bangkokDateTime, bangkokDay, bangkokInstant, formatDay} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {readWordPart} from '../../support/formats/word.ts'
 import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
@@ -15,7 +15,7 @@ import {
 } from '../../support/modules/privacy/privacy.ts'
 import {submitWithReason} from '../../support/pages/retype.ts'
 import {listStoredFileIds, samplePngUpload} from '../../support/services/attachments.ts'
-import {findTodayTaskLinkingTo} from '../../support/services/tasks.ts'
+import {findTodayTaskLinkingTo, listTodayRows} from '../../support/services/tasks.ts'
 
 const known = {title: 'อีเมลผิดผู้รับ', knownOn: '4/1/2570', knownTime: '๑๔.๓๐ น.', kinds: 'confidentiality', risk: 'some'}
 const whole = {
@@ -83,6 +83,33 @@ test('a breach is reported in time with the known facts, then supplemented, and 
   t.regex(extractMainHtml(await guardian.get(`${path}/papers/telling`)), /เฝ้าระวังบัญชี/)
   t.is(await outcome(), 'breached', 'the supplement and the telling stay late')
   t.notRegex((await guardian.get('/')).text, new RegExp(path))
+})
+
+test('a breach is overdue on Today from the same minute as on its page', async (t) => {
+  const {guardian, deps} = await setUpDataProtectionOffice(t)
+  // The session's idle limit counts from the real time, so the deadline is put near that time.
+  const now = deps.clock.now()
+  const today = bangkokDay(now)
+  Object.assign(deps.clock, {today: () => today})
+  const knownTime = bangkokDateTime(now).slice(11)
+  const created = await guardian.postJson(`${dataBreachesUrl}/new`, {...known, knownOn: addDays(today, -3), knownTime})
+  const path = locationHeader(created)
+  const dueAt = bangkokInstant(today, knownTime)
+  async function readAt(ms: number) {
+    Object.assign(deps.clock, {now: () => new Date(Date.parse(dueAt) + ms).toISOString()})
+    const row = (await listTodayRows(guardian)).find(({href}) => href === `${path}/notice`)
+    return [(await guardian.getJson(path)).json().callout.tone, row?.tone, row?.heading]
+  }
+  t.deepEqual(await readAt(0), ['attention', 'attention', 'soon'])
+  t.deepEqual(await readAt(1000), ['danger', 'danger', 'overdue'])
+})
+
+test('the discovery of a breach cannot be moved to a day after the people affected were told', async (t) => {
+  const {guardian} = await setUpDataProtectionOffice(t)
+  const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, whole))
+  t.is((await send(guardian, path, 'telling', {toldOn: '5/1/2570', toldHow: 'หนังสือ', remedy: 'เฝ้าระวัง'})).status, 200)
+  t.deepEqual(listInvalidFields(await send(guardian, path, 'facts', {...whole, knownOn: '6/1/2570'})), ['knownOn'])
+  t.is((await send(guardian, path, 'facts', {...whole, knownOn: '5/1/2570'})).status, 200)
 })
 
 test('when only the number of data subjects is missing, the breach page asks for just that number', async (t) => {

@@ -3,9 +3,10 @@
 import type {Tx} from '#core'
 import type {SignedOriginalScanInput} from '#services/documents'
 import {optionalSignerField} from '#services/signatures'
-import {bangkokDay, bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
+import {bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, multipleChoiceSchema, requiredText, thaiDate} from '#web/fields'
+import {breachStepOrder} from './breach.invariants.ts'
 import {type BreachTable, breachKinds, breachRiskLevels, hasInstantPassed} from './breach.ts'
 
 const longText = field.textarea(4000, {rows: 3, optional: true, help: true})
@@ -72,30 +73,18 @@ export type DataSubjectNotificationInput = Omit<Input<typeof dataSubjectNotifica
 
 type Moment = Pick<Tx, 'now' | 'today'>
 
-export const validateBreachDetails = (
-  {knownOn, knownTime, risk, riskReason}: Partial<BreachDetailsInput>,
+export function validateBreachDetails(
+  {knownOn, knownTime, risk, riskReason, completedOn}: Partial<BreachDetailsInput & {completedOn: Day | null}>,
   row: BreachTable | null,
   moment: Moment,
-) => [
-  ...(knownOn && knownTime && !hasInstantPassed(bangkokInstant(knownOn, knownTime), moment)
-    ? [buildFieldError('knownTime', 'privacy.ahead')]
-    : []),
-  ...(risk === 'none' && riskReason === null ? [buildFieldError('riskReason', 'dataBreach.problem.noRisk')] : []),
-  ...(risk === 'none' && row?.notifiedAt ? [buildFieldError('risk', 'dataBreach.problem.notified')] : []),
-]
-
-/**
- * A data breach notice can be sent first and supplemented later. Checks that `completedOn`, the date on which it became
- * complete, lies between the first notice and the latest supplement.
- */
-export function validateNoticeCompletionDate(
-  completedOn: Day | null | undefined,
-  {notifiedAt, lastSentOn}: BreachTable,
 ) {
-  if (!completedOn || !notifiedAt || !lastSentOn) return []
-  const from = bangkokDay(notifiedAt)
-  const isBetween = from <= completedOn && completedOn <= lastSentOn
-  return isBetween ? [] : [buildFieldError('completedOn', 'dataBreach.problem.completedOn', {from, to: lastSentOn})]
+  const knownAt = knownOn && knownTime && bangkokInstant(knownOn, knownTime)
+  const changes = {...(knownAt && {knownAt}), ...(risk && {risk}), ...(completedOn && {completedOn})}
+  return [
+    ...(knownAt && !hasInstantPassed(knownAt, moment) ? [buildFieldError('knownTime', 'privacy.ahead')] : []),
+    ...(risk === 'none' && riskReason === null ? [buildFieldError('riskReason', 'dataBreach.problem.noRisk')] : []),
+    ...(row ? breachStepOrder.listProblems(moment.today, {...row, ...changes}, row) : []),
+  ]
 }
 
 export function validateBreachNotice(
@@ -106,9 +95,7 @@ export function validateBreachNotice(
   if (!notifiedOn || !notifiedTime) return []
   const at = bangkokInstant(notifiedOn, notifiedTime)
   if (!hasInstantPassed(at, moment)) return [buildFieldError('notifiedTime', 'privacy.ahead')]
-  if (at < row.knownAt) return [buildFieldError('notifiedTime', 'dataBreach.problem.early')]
+  if (at <= row.dueAt) return breachStepOrder.listProblems(moment.today, {...row, notifiedAt: at}, row)
   const due = {due: formatInstant(row.dueAt, 'th')}
-  return at > row.dueAt && lateReason === null && !withoutReason
-    ? [buildFieldError('lateReason', 'dataBreach.problem.late', due)]
-    : []
+  return lateReason === null && !withoutReason ? [buildFieldError('lateReason', 'dataBreach.problem.late', due)] : []
 }

@@ -1,5 +1,6 @@
 import {type Ability, can, canSome, type Deps, type Translate, translator} from '#core'
 import {readJson, shortIdCode} from '#lib'
+import {isInstantOverdue} from '#services/tasks'
 import {addDays, bangkokDay, type Day, formatDay, formatInstant, type Lang} from '#thai'
 import {pageHead} from '#web'
 import {loadBreachTimeLimits} from '../law.ts'
@@ -16,11 +17,9 @@ import {
   listPendingBreachNotices,
 } from './breach.ts'
 
-const isLate = ({dueAt}: BreachTable, {clock}: Deps) => bangkokDay(dueAt) < clock.today() || dueAt < clock.now()
-
 export function breachBadge(row: BreachTable, deps: Deps, t: Translate) {
   const [next] = listPendingBreachNotices(row)
-  if (next === 'notice' && isLate(row, deps)) return {tone: 'danger', label: t('privacy.late')}
+  if (next === 'notice' && isInstantOverdue(row.dueAt, deps.clock)) return {tone: 'danger', label: t('privacy.late')}
   if (next) return {tone: 'attention', label: t(`dataBreach.owed.${next}`)}
   return row.notifiedAt
     ? {tone: 'good', label: t('dataBreach.done')}
@@ -51,7 +50,7 @@ async function calloutOf(row: BreachTable, deps: Deps, t: Translate) {
   const open = listPendingBreachNotices(row)
   const knownOn = bangkokDay(row.knownAt)
   if (open.length === 0) return null
-  const late = open.includes('notice') && isLate(row, deps)
+  const late = open.includes('notice') && isInstantOverdue(row.dueAt, deps.clock)
   const lastDay = addDays(knownOn, (await loadBreachTimeLimits(deps, deps.db))('lateDays', knownOn))
   const lacksOnlyNumber = row.nature !== null && row.persons === null
   const missing = listMissingNoticeParts(row).map((part) =>

@@ -34,7 +34,6 @@ import {
   noticeCompletenessField,
   validateBreachDetails,
   validateBreachNotice,
-  validateNoticeCompletionDate,
 } from './breach.fields.ts'
 import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
 import {
@@ -138,10 +137,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
       kinds: readJson(kinds),
       isNoticeComplete: row.isNoticeComplete === null ? null : row.isNoticeComplete ? 'yes' : 'no',
     }),
-    check: (input, row) => [
-      ...validateBreachDetails(input, row, moment()),
-      ...validateNoticeCompletionDate(input.completedOn, row),
-    ],
+    check: (input, row) => validateBreachDetails(input, row, moment()),
     ...versioned(act.updateBreachDetails),
   })
   form('notice', {

@@ -48,3 +48,12 @@ export const listBreachesWithRisk = cached((db) =>
     .orderBy('id')
     .execute(),
 )
+
+export const listUnnotifiedBreaches = (db: Reader) =>
+  db
+    .selectFrom('dataBreach')
+    .selectAll()
+    .where('notifiedAt', 'is', null)
+    .where('destroyedOn', 'is', null)
+    .orderBy('id')
+    .execute()

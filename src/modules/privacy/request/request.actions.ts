@@ -1,5 +1,5 @@
 import {type Ability, can, type Deps, type NewRow, type Reader, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalid, notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {findOfficialsByName} from '#modules/personnel'
 import {archiveIssuedDocument} from '#services/documents'
@@ -9,6 +9,7 @@ import {type Day, fullName, toIdentifierComparisonKey} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalIdentifierNumber} from '#web/fields'
 import {loadDataRequestDueDateCalculator, requireOwnProvinceId} from '../law.ts'
+import {requestDateOrder} from './request.invariants.ts'
 import {dataRequestAnswerLetterTemplate} from './request.paper.ts'
 import {dataRequests, listOpenDataRequests, lockOfficial} from './request.store.ts'
 import {isDataCopyDownloadable, type RequestTable, requestKinds, requestSubject} from './request.ts'
@@ -55,9 +56,7 @@ export const validateDataRequestAnswer = (
     ? [buildFieldError('answer', `dataRequest.problem.${state}`)]
     : []),
   ...validateDateNotInFuture('answeredOn', answeredOn, today),
-  ...(answeredOn && answeredOn < row.receivedOn
-    ? [buildFieldError('answeredOn', 'privacy.notBefore', {day: row.receivedOn})]
-    : []),
+  ...(answeredOn ? requestDateOrder.listProblems(today, {...row, answeredOn}, row) : []),
 ]
 
 const calculateDueDate = async ({db}: Tx, deps: Deps, receivedOn: Day, kind: string) =>
@@ -136,8 +135,6 @@ export const dataRequestReceiptCorrection = dataRequests.correction({
   version: 'none',
   async apply(tx, row, {receivedOn, wrongScans, reason}: WrongScans & {receivedOn: Day}, {deps}) {
     if (row.destroyedOn) throw notFound()
-    if (row.answeredOn && row.answeredOn < receivedOn)
-      throw invalidField('receivedOn', 'dataRequest.problem.afterAnswer', {day: row.answeredOn})
     await removeScans(tx, requestSubject, row.id, {wrongScans, reason})
     if (receivedOn === row.receivedOn) return
     const days = {receivedOn, dueOn: await calculateDueDate(tx, deps, receivedOn, row.kind)}
