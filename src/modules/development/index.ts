@@ -4,7 +4,9 @@ import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
+import {courseDatesAndPlaces} from './course/course.invariants.ts'
 import {courseParticipants, courses} from './course/course.ts'
+import {decorationDateOrder} from './decoration/decoration.invariants.ts'
 import {decorationProposals, decorationsNav} from './decoration/decoration.ts'
 import {buildDecorationsImport} from './decoration/import.actions.ts'
 import {developmentDocumentSubject, developmentDocuments} from './document/document.ts'
@@ -39,6 +41,7 @@ export const development: Module = {
     },
     decorationsNav,
   ],
+  invariants: [courseDatesAndPlaces, decorationDateOrder],
   documents,
   imports: {decorations: buildDecorationsImport},
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,

@@ -17,6 +17,7 @@ import {backfillDutyCompletions, createItemAutoCompletionListener} from './item/
 import {buildChecklistImport} from './list/list.actions.ts'
 import {yearlyDutyRuleSubjects} from './office-year.ts'
 import {openness} from './openness/index.ts'
+import {pmqaDateOrder} from './pmqa/assessment.invariants.ts'
 import {pmqaScorePage} from './pmqa/pmqa.paper.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
 import {dutyItemDeadlines} from './tasks.ts'
@@ -88,6 +89,7 @@ export const duties: Module = {
     'duties.copy-published-files': async (deps, run) =>
       (await import('./openness/published-files.ts')).copyEarlierPublishedFiles(deps, run),
   },
+  invariants: [pmqaDateOrder],
   ruleSubjects: [...yearlyDutyRuleSubjects, pmqaRuleSubject],
   disposables: {
     duty: async () => (await import('./disposal/years.store.ts')).disposableDutyYears,

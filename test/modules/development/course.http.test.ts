@@ -24,7 +24,7 @@ test('an agency nominates only its own staff, each once, up to the number of pla
   t.is((await clerk.post(naming, {planned: otherHead.id})).status, 422)
   t.is((await official.client.post(naming, {names: 'วีระ ขยันยิ่ง'})).status, 403)
   await postAcceptedForm(t, clerk, naming, {names: '1. วีระ ขยันยิ่ง\r\nวีระ\tขยันยิ่ง'})
-  t.regex((await hr.post(naming, {names: 'มานะ อดทน\nชูใจ รักวัฒนธรรม'})).text, /รับได้อีก 1 คน แต่ท่านเสนอชื่อเพิ่ม 2 คน/)
+  t.regex((await hr.post(naming, {names: 'มานะ อดทน\nชูใจ รักวัฒนธรรม'})).text, /รับได้ 2 คน แต่มีผู้เข้าอบรม 3 คน/)
   await postAcceptedForm(t, hr, naming, {names: 'ชูใจ รักวัฒนธรรม\nวีระ ขยันยิ่ง'})
   t.is((await hr.post(`${path}/edit`, {...courseInput({places: '1'}), version: '1'})).status, 422)
   const seen = await readDevelopmentPage(official.client, path)
@@ -32,6 +32,20 @@ test('an agency nominates only its own staff, each once, up to the number of pla
   await postAcceptedForm(t, clerk, (await readDevelopmentPage(clerk, path)).rows[0].removal.action)
   t.regex((await hr.get(path)).text, /วีระ/, 'HR reads who was withdrawn')
   t.notRegex((await otherHead.client.get(path)).text, /วีระ/)
+})
+
+test('an absent participant whose place was given to another cannot be marked as passed until a place is added', async (t) => {
+  const {address: path, hr, fields} = await setUpPlannedCourse(t, {places: '1'})
+  await postAcceptedForm(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง'})
+  const [result = ''] = await fields()
+  await postWithCurrentVersion(t, hr, `${path}/results`, {cost: '0', [result]: 'absent'})
+  await postAcceptedForm(t, hr, `${path}/participants`, {names: 'มานะ อดทน'})
+  const passed = {cost: '0', [result]: 'passed', reason: 'บันทึกผิด'}
+  const refused = await hr.post(`${path}/results`, {...passed, version: '2'})
+  t.is(refused.status, 409)
+  t.regex(refused.text, /รับได้ 1 คน แต่มีผู้เข้าอบรม 2 คน/)
+  await postWithCurrentVersion(t, hr, `${path}/edit`, courseInput({places: '2'}))
+  await postWithCurrentVersion(t, hr, `${path}/results`, passed)
 })
 
 test('no one records their own result, and a course already entered in a personnel file is not added twice', async (t) => {

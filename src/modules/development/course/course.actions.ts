@@ -10,9 +10,9 @@ import {type Day, fiscalYearOf, fullName} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError, optionalChoice} from '#web/fields'
 import {loadOfficialSummaries} from '../names.store.ts'
-import {validateStartBeforeEnd} from '../requested-year.ts'
 import {loadStaffIdsOnDate} from '../year/year.store.ts'
 import {assertDevelopmentYearOpen, isDevelopmentYearClosed} from '../year/year.ts'
+import {courseDatesAndPlaces} from './course.invariants.ts'
 import {listCourseCandidates, listCourseParticipants, listVisibleParticipants} from './course.store.ts'
 import {
   type Course,
@@ -47,14 +47,14 @@ export const courseFields = {
 
 type CourseInput = Input<typeof courseFields>
 
-/**
- * Validates a course's dates, organiser and number of places.
- * @param named the number of places already taken
- */
-export const validateCourse = (input: Partial<CourseInput>, named: number) => [
-  ...validateStartBeforeEnd(input),
+/** Validates a course's dates, organiser and number of places. `stored` is omitted for a new course. */
+export const validateCourse = (input: Partial<CourseInput>, today: Day, stored?: Course & {named: number}) => [
+  ...courseDatesAndPlaces.listProblems(
+    today,
+    {...input, named: stored?.named ?? 0, ...(stored && {state: stored.state})},
+    stored,
+  ),
   ...(input.provider === 'other' && input.organiser === null ? [buildFieldError('organiser', 'form.required')] : []),
-  ...((input.places ?? named) < named ? [buildFieldError('places', 'course.problem.fewer', {named})] : []),
 ]
 
 async function buildCourseColumns(tx: Tx, unitId: string, input: CourseInput) {
@@ -84,18 +84,11 @@ export async function correctCourse(tx: Tx, id: string, typed: CourseInput, vers
   const course = await lockCourse(tx, id, 'edit', version)
   await assertDevelopmentYearOpen(tx.db, course)
   const named = await listCourseParticipants(tx.db, id)
-  // Count the occupied seats again now that the course is locked. Someone may have been nominated since the form was
-  // validated, and the version check would not detect that.
-  const problems = validateCourse(typed, named.filter(occupiesCoursePlace).length)
-  if (problems.length > 0) throw invalid(problems)
   const input = await buildCourseColumns(tx, course.unitId, typed)
-  if (course.state === 'held' && input.endsOn > tx.today) throw invalidField('endsOn', 'course.problem.held')
   await courses.change(tx, course, input)
   const corrected = {...course, ...input}
   await syncParticipants(tx, corrected, named, new Map(), thai('course.filed.course'))
 }
-
-export const occupiesCoursePlace = ({result}: CourseParticipant): boolean => result !== 'absent'
 
 export async function cancelCourse(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const course = await lockCourse(tx, id, 'edit', version)
@@ -286,8 +279,6 @@ export async function nominateParticipants(
     throw invalidField('names', offered.length > 0 ? 'course.problem.nobody' : 'form.required')
   }
   const added = [...all].filter((each) => !named.includes(each))
-  const free = Math.max(0, course.places - existing.filter(occupiesCoursePlace).length)
-  if (added.length > free) throw invalidField('names', 'course.problem.full', {free, count: added.length})
   for (const official of (await loadOfficialSummaries(tx.db, added)).values())
     tx.require('name', participantSubject, official)
   const rows = [...(await loadPositionsAtStart(tx, course, added))].map(([officialId, post]) => ({officialId, ...post}))

@@ -23,7 +23,15 @@ import {countDevelopmentNeeds, type DevelopmentYearKey} from '../year/year.store
 import {developmentYearPath, isDevelopmentYearClosed} from '../year/year.ts'
 import * as act from './course.actions.ts'
 import {listCourseCandidates, listCourseParticipants, listVisibleParticipants} from './course.store.ts'
-import {type Course, courseBadge, coursePath, courseSubject, courses, participantSubject} from './course.ts'
+import {
+  type Course,
+  courseBadge,
+  coursePath,
+  courseSubject,
+  courses,
+  occupiesCoursePlace,
+  participantSubject,
+} from './course.ts'
 
 const courseRoute = coursePath(':id')
 const maxNameListLength = 40_000
@@ -53,7 +61,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
     adapt: suggestNeeds,
     values: (_, ctx) => ({need: parseQueryParams(ctx).need, provider: 'own', trainingKind: 'course'}),
     page: ({fiscalYear}) => ({action: developmentYearPath(fiscalYear, '/courses/new')}),
-    check: (input) => act.validateCourse(input, 0),
+    check: (input) => act.validateCourse(input, deps.clock.today()),
     run: (tx, {unitId}, input) => act.addCourseToDevelopmentPlan(tx, unitId, input),
     redirect: coursePath,
     created: true,
@@ -62,7 +70,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
     path: `${courseRoute}/edit`,
     async load(ctx: Ctx) {
       const course = await editable(ctx)
-      const named = (await listCourseParticipants(deps.db, course.id)).filter(act.occupiesCoursePlace).length
+      const named = (await listCourseParticipants(deps.db, course.id)).filter(occupiesCoursePlace).length
       return {...course, named}
     },
     fields: act.courseFields,
@@ -70,7 +78,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
     merges: true,
     values: (course) => course,
     version: ({version}) => version,
-    check: (input, {named}) => act.validateCourse(input, named),
+    check: (input, course) => act.validateCourse(input, deps.clock.today(), course),
     run: (tx, {id}, input, {version}) => act.correctCourse(tx, id, input, version),
   })
   form('cancellation', {
@@ -193,7 +201,7 @@ async function showCourse(ctx: Ctx, deps: Deps, course: Course): Promise<void> {
   const path = coursePath(course.id)
   const isActive = course.state !== 'cancelled'
   const isOpen = isActive && !closed
-  const free = Math.max(0, course.places - all.filter(act.occupiesCoursePlace).length)
+  const free = Math.max(0, course.places - all.filter(occupiesCoursePlace).length)
   const went = all.filter(({result}) => result === 'passed' || result === 'failed').length
   const hasAllResults = course.state === 'held' && all.every(({result}) => result !== 'named')
   const link = (name: string, icon: string, may: boolean, text = name) =>

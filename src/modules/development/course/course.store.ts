@@ -1,9 +1,18 @@
-import {type Ability, type Action, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {
+  type Ability,
+  type Action,
+  cached,
+  cachedQuery,
+  type Reader,
+  readInBatches,
+  type SqlCondition,
+  visible,
+} from '#core'
 import {leftServiceStatus, unitNameOn} from '#modules/personnel'
 import type {Day} from '#thai'
 import {officialNameColumns} from '../names.store.ts'
 import {individualPlanSubject} from '../plan/plan.ts'
-import {type Course, courseSubject, participantSubject} from './course.ts'
+import {type Course, courseSubject, occupiesCoursePlace, participantSubject} from './course.ts'
 
 /**
  * Lists all participants of a course without checking permissions, for counting places and updating personnel files.
@@ -93,3 +102,20 @@ export const listEarlierOpenCourses = cached(async (db: Reader, unitId: string, 
     .orderBy('id')
     .execute()
 })
+
+export const listCourseIdsOfParticipants = async (db: Reader, ids: Iterable<string>): Promise<string[]> =>
+  (
+    await readInBatches(ids, (batch) => db.selectFrom('courseParticipant').select('courseId').where('id', 'in', batch))
+  ).map(({courseId}) => courseId)
+
+/** Loads courses, each with the number of participants who occupy a place in `named`. */
+export async function loadCoursesWithOccupiedPlaces(db: Reader, ids: string[]) {
+  const rows = await db.selectFrom('course').selectAll().where('id', 'in', ids).execute()
+  const people = await db
+    .selectFrom('courseParticipant')
+    .select(['courseId', 'result'])
+    .where('courseId', 'in', ids)
+    .execute()
+  const byCourse = Map.groupBy(people.filter(occupiesCoursePlace), ({courseId}) => courseId)
+  return rows.map((course) => ({...course, named: byCourse.get(course.id)?.length ?? 0}))
+}

@@ -62,6 +62,8 @@ export type CourseParticipant = VersionedRowColumns & {
   certificate: string | null
 }
 
+export const occupiesCoursePlace = ({result}: Pick<CourseParticipant, 'result'>): boolean => result !== 'absent'
+
 export const courseSubject = 'Course'
 export const participantSubject = 'CourseParticipant'
 export const coursePath = (id: string): string => `${developmentPath}/courses/${id}`

@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import {type Caller, can, canSome, type Tx} from '#core'
-import {forbidden, invalid, invalidField, type Problem} from '#lib'
+import {forbidden, invalid, type Problem} from '#lib'
 import {
   decorationNames,
   lockProvince,
@@ -196,11 +196,6 @@ async function setProposalState(
  * already there.
  */
 async function announce(tx: Tx, rows: DecorationListRow[], input: {gazette: string; grantedOn: Day}): Promise<void> {
-  const early = rows.find(({proposal}) => (proposal?.sentOn ?? '') > input.grantedOn)
-  if (early) {
-    const values = {name: early.career.name, day: early.proposal?.sentOn ?? ''}
-    throw invalidField('grantedOn', 'decoration.problem.beforeSent', values)
-  }
   await setProposalState(tx, rows, input, 'announced')
   const granted = rows
     .filter(

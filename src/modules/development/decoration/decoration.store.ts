@@ -1,4 +1,6 @@
 import {type Ability, cached, type Reader, runQueryWithCache, visible} from '#core'
+import {fullName} from '#thai'
+import {officialNameColumns} from '../names.store.ts'
 
 /**
  * Lists a year's nominations and earlier nominations that are still pending. All units are included, because a
@@ -49,3 +51,14 @@ export const listProvinceDecorationProposals = (db: Reader, provinceId: string, 
 
 export const loadFirstAppointmentDate = async (db: Reader, officialId: string) =>
   (await db.selectFrom('official').select('enteredOn').where('id', '=', officialId).executeTakeFirstOrThrow()).enteredOn
+
+export async function loadAnnouncedProposals(db: Reader, ids: string[]) {
+  const rows = await db
+    .selectFrom('decorationProposal as proposal')
+    .innerJoin('official', 'official.id', 'proposal.officialId')
+    .select(['proposal.id', 'proposal.sentOn', 'proposal.grantedOn', ...officialNameColumns])
+    .where('proposal.id', 'in', ids)
+    .where('proposal.state', '=', 'announced')
+    .execute()
+  return rows.map((row) => ({...row, name: fullName(row)}))
+}

@@ -81,11 +81,6 @@ export async function assignPmqaCategories(tx: Tx, dutyId: string, owners: Reado
   }
 }
 
-function assertBetween(tx: Tx, field: string, day: Day, earliest: Day | null): void {
-  if (day > tx.today) throw invalidField(field, 'pmqa.problem.dayAhead')
-  if (earliest && day < earliest) throw invalidField(field, 'pmqa.problem.dayEarly', {day: earliest})
-}
-
 /**
  * Freezes the scores as the working group reviewed them, and submits them to the governor. `earlier` records an
  * approval already signed on paper.
@@ -170,7 +165,6 @@ export async function amendPmqaAssessment(
 
 export async function recordPmqaSubmission(tx: Tx, dutyId: string, version: number | null, submittedOn: Day) {
   const {row} = await lockExistingAssessment(tx, dutyId, 'submission', version)
-  assertBetween(tx, 'submittedOn', submittedOn, row.approvedOn)
   await pmqaAssessments.change(tx, row, {state: 'submitted', submittedOn}, 'pmqa-submitted')
 }
 
@@ -207,7 +201,6 @@ export async function recordPmqaAssessorResult(
 ) {
   const {row, marks, computed} = await lockExistingAssessment(tx, dutyId, 'assessor', version)
   const {scores, totals = null, ...details} = input
-  assertBetween(tx, 'assessedOn', details.assessedOn, row.submittedOn)
   const changes = {
     ...details,
     state: 'assessed',
@@ -274,8 +267,6 @@ export const pmqaApprovalOnPaperHandler: SignatureHandler = {
   mayKeep: async (db, ability, {subjectId}) => can(ability, 'edit', dutySubject, await dutyById(db, subjectId)),
   async correct(tx, entry, facts, deps) {
     const row = await lockAssessment(tx, entry.subjectId)
-    if (row.submittedOn && row.submittedOn < facts.doneOn)
-      throw invalidField('doneOn', 'pmqa.problem.dayLate', {day: row.submittedOn})
     await pmqaAssessments.change(tx, row, {approvedOn: facts.doneOn}, 'pmqa-corrected')
     await correctPriorPaperApproval(tx, deps, entry, facts)
   },
@@ -295,11 +286,8 @@ type DateCorrectionInput = {
 export async function correctPmqaDates(tx: Tx, dutyId: string, version: number, input: DateCorrectionInput) {
   const {submittedOn, assessedOn, reason} = input
   const {row} = await lockExistingAssessment(tx, dutyId, 'correction', version)
-  if (submittedOn) assertBetween(tx, 'submittedOn', submittedOn, row.approvedOn)
-  else if (assessedOn) throw invalidField('submittedOn', 'form.required')
-  if (assessedOn) assertBetween(tx, 'assessedOn', assessedOn, submittedOn)
+  if (assessedOn && !submittedOn) throw invalidField('submittedOn', 'form.required')
   const firstSubmittedOn = input.firstSubmittedOn ?? row.firstSubmittedOn
-  if (input.firstSubmittedOn) assertBetween(tx, 'firstSubmittedOn', input.firstSubmittedOn, null)
   const unassessed = {
     state: submittedOn ? 'submitted' : 'approved',
     assessorNote: null,

@@ -118,3 +118,10 @@ export async function countStaffByLevel(db: Reader, provinceId: string): Promise
     }))
     .sort((one, other) => compareThaiText(one.kind, other.kind) || compareThaiText(one.level, other.level))
 }
+
+export const loadPmqaDates = (db: Reader, dutyIds: string[]) =>
+  db
+    .selectFrom('pmqaAssessment')
+    .select(['dutyId as id', 'approvedOn', 'submittedOn', 'firstSubmittedOn', 'assessedOn'])
+    .where('dutyId', 'in', dutyIds)
+    .execute()
