@@ -89,9 +89,10 @@ onceOf(test)(
     await second.write()
     await second.submit()
     const {environment} = (await readControlPage(secretary, `${report}/merge`)).form.fields
-    t.is(
-      environment.value,
-      `${controlComponentsInput.environment}\n${agencyNames[1]}: ${controlComponentsInput.environment}`,
+    t.is(environment.value, controlComponentsInput.environment)
+    t.like(environment.proposal.difference, {notes: {length: 1}})
+    t.true(
+      environment.proposal.difference.notes[0].endsWith(`${agencyNames[1]}: ${controlComponentsInput.environment}`),
     )
   },
 )

@@ -351,7 +351,7 @@ test('a parameter set by an approved rule change overrides the office’s own va
   t.false((await model(`${path}Extended`)).fixed)
   await approve(await save(`${change}/revocation`, {reason: 'ผิด'}))
   t.is(await months(), 9)
-  t.is(await set('11', '1'), 303)
+  t.is(await set('8', '1'), 303)
 })
 
 test('an earlier result keeps the citation that was in force on its date', async (t) => {
