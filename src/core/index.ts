@@ -104,6 +104,7 @@ export {
   listDeclaredDocuments,
   listEnabledModules,
   listEnabledModulesFromAbility,
+  listInvariants,
   type Module,
   type ResolveScope,
   recordKinds,
