@@ -44,7 +44,7 @@ type ProposedText = {
   isEdited: boolean
   /** Null for a text that an earlier release stored. */
   basis: string | null
-  /** Set if the text was edited and its proposal has changed since. */
+  /** Set if the text was edited or sent, and its proposal has changed since. */
   difference: Difference | null
 }
 
@@ -65,7 +65,7 @@ export function defineProposedTexts<T extends TableName, S extends Subject, V ex
     const hashes = toBasis(own)
     const isEdited = hashes === '' ? Boolean(basis) && !isRestoredWhenEmptied : hashes !== basis
     const current = toBasis(proposal)
-    const hasChanged = isEdited && current !== (basis ?? hashes) && current !== hashes
+    const hasChanged = (isEdited || !isOpen(row)) && current !== (basis ?? hashes) && current !== hashes
     const difference = hasChanged ? findDifference(own, basis ?? hashes, proposal) : null
     const isFollowing = !isEdited && isOpen(row)
     return {part, value: isFollowing ? proposal : own, proposal, isEdited, basis, difference}
@@ -121,7 +121,10 @@ export function defineProposedTexts<T extends TableName, S extends Subject, V ex
         const {part} = text
         const value = Reflect.get(typed, part) as ProposedValue | undefined
         if (value === undefined) continue
-        const decided = decide(text, stored(row, part), value, answers[part] ?? {})
+        let decided = decide(text, stored(row, part), value, answers[part] ?? {})
+        // A sent record no longer follows its source, so its correction stores the proposal that was taken.
+        if (!isOpen(row) && decided.value === null && decided.basis === null)
+          decided = {value: text.proposal, basis: toBasis(text.proposal)}
         changes[part] = decided.value
         if (decided.basis !== text.basis)
           await replaceBasis(tx.db, {texts: name, recordId: row.id, part}, decided.basis)
