@@ -23,7 +23,7 @@ export type CommitteeStatisticsData = {
   read: CommitteeYearData
   /** A warning that the year began before meetings were recorded in Mukda, or null. */
   unrecorded: string | null
-  attendance: readonly (MemberAttendanceTotals & {name: string})[]
+  attendance: readonly MemberAttendanceTotals[]
 }
 
 /** A table cell. `value` is null if the cell holds text and not a number. */

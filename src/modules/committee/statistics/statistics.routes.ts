@@ -1,5 +1,5 @@
 import {can, type Deps, translator} from '#core'
-import {notFound} from '#lib'
+import {notFound, pluckIds} from '#lib'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {findUnrecordedPeriod} from '#services/settings'
@@ -7,8 +7,9 @@ import {buddhistEraYearOffset, dayFromParts} from '#thai'
 import {type Ctx, getPageViewerContext, type Routes, translatorFor} from '#web'
 import {readYearFilter} from '#web/fields'
 import {loadRequestedCommittee} from '../committee/committee.routes.ts'
-import {listCommitteeSeats, resolveSeatHolders} from '../committee/member.store.ts'
-import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
+import {listCommitteeSeats} from '../committee/member.store.ts'
+import {isMeetingFromPaper, meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
+import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {
   buildPrintedCommitteeStatistics,
@@ -16,7 +17,12 @@ import {
   statisticsPage,
   statisticsSheet,
 } from './statistics.page.ts'
-import {earliestMeetingDatesSource, listCommitteeMeetingYears, loadCommitteeYearData} from './statistics.store.ts'
+import {
+  type CommitteeYearData,
+  earliestMeetingDatesSource,
+  listCommitteeMeetingYears,
+  loadCommitteeYearData,
+} from './statistics.store.ts'
 import {countMemberAttendance, statisticsPath} from './statistics.ts'
 
 const statisticsRoute = statisticsPath(':id')
@@ -41,6 +47,18 @@ export const canReadCommitteeMeetings = (
   {ability}: Pick<Ctx['state']['caller'], 'ability'>,
 ) => can(ability, 'read', meetingSubject, {committeeId, unitId, state: 'ended'})
 
+/** Counts attendance in the order of seats. Meetings recorded from paper are left out, because they have no attendance. */
+async function loadAttendanceTotals({db}: Deps, committeeId: string, year: CommitteeYearData) {
+  const held = year.meetings.filter((each) => each.state === 'ended' && !isMeetingFromPaper(each))
+  const meetings = await Array.fromAsync(held, async ({id, heldOn}) => {
+    const stays = year.stays.filter(({meetingId}) => meetingId === id)
+    const attendeeIds = stays.map(({memberId}) => memberId)
+    return {stays, seats: await listSeatsOnDate(db, committeeId, heldOn, attendeeIds)}
+  })
+  const order = pluckIds(await listCommitteeSeats(db, [committeeId]))
+  return countMemberAttendance(meetings).sort((a, b) => order.indexOf(a.seatId) - order.indexOf(b.seatId))
+}
+
 async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promise<CommitteeStatisticsData> {
   const committee = await loadRequestedCommittee(ctx, deps)
   const {ability} = ctx.state.caller
@@ -51,19 +69,6 @@ async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Pro
 
   const year = readYearFilter(ctx.query) ?? known.find(({held}) => held)?.year ?? meetingYearOf(today)
   const read = await loadCommitteeYearData(deps.db, ability, {committeeId: committee.id, year})
-  const seats = await listCommitteeSeats(deps.db, [committee.id])
-  const attendance = countMemberAttendance(seats, read)
-  const last = read.meetings.findLast(({state}) => state === 'ended')?.heldOn ?? today
-  const shown = new Set(attendance.map(({seatId}) => seatId))
-  const people = await resolveSeatHolders(
-    deps.db,
-    seats.filter(({id}) => shown.has(id)),
-    last,
-  )
-  const nameOf = (seatId: string) => {
-    const seat = people.find(({id}) => id === seatId)
-    return seat?.name ?? seat?.post ?? ''
-  }
   const period = {
     from: dayFromParts(year - buddhistEraYearOffset, 1, 1),
     until: dayFromParts(year - buddhistEraYearOffset, 12, 31),
@@ -76,6 +81,6 @@ async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Pro
     years,
     read,
     unrecorded,
-    attendance: attendance.map((row) => ({...row, name: nameOf(row.seatId)})),
+    attendance: await loadAttendanceTotals(deps, committee.id, read),
   }
 }

@@ -2,9 +2,8 @@
 // resulting tasks.
 import type {Day} from '#thai'
 import {committeePath} from '../committee/committee.ts'
-import {countsAsMember, isSeatOccupiedOn} from '../committee/member.ts'
-import {isMeetingFromPaper} from '../meeting/meeting.ts'
-import type {CommitteeMemberTable, ResolutionTaskTable} from '../tables.ts'
+import type {Seat} from '../meeting/seat.store.ts'
+import type {ResolutionTaskTable} from '../tables.ts'
 import type {CommitteeYearData} from './statistics.store.ts'
 
 export const statisticsPath = (committeeId: string): string => `${committeePath(committeeId)}/statistics`
@@ -12,6 +11,7 @@ export const statisticsPath = (committeeId: string): string => `${committeePath(
 export type MemberAttendanceTotals = {
   /** The member's latest seat in the year. */
   seatId: string
+  name: string
   capacity: string
   /** The number of meetings held during the member's term. */
   of: number
@@ -19,35 +19,28 @@ export type MemberAttendanceTotals = {
   substituted: number
 }
 
-/** Returns a key that identifies a member across successive seats. An ex officio seat is identified by its position. */
-const memberKey = ({id, positionId, office, officialId, accountId}: CommitteeMemberTable): string =>
-  positionId ?? office ?? officialId ?? accountId ?? id
+/** A meeting that was held, with the seats' holders on its date. */
+type HeldMeeting = {seats: readonly Seat[]; stays: CommitteeYearData['stays']}
 
-/** How often each member attended the meetings that were held, in the order of seats. */
-export function countMemberAttendance(
-  seats: readonly CommitteeMemberTable[],
-  {meetings, stays}: Pick<CommitteeYearData, 'meetings' | 'stays'>,
-): MemberAttendanceTotals[] {
-  // Meetings recorded from paper are left out, because they have no attendance data.
-  const ended = meetings.filter((each) => each.state === 'ended' && !isMeetingFromPaper(each))
-  const members = Map.groupBy(
-    seats.filter((seat) => countsAsMember(seat.capacity) && ended.some(({heldOn}) => isSeatOccupiedOn(seat, heldOn))),
-    memberKey,
-  )
-  return [...members.values()].map((own) => {
-    const ids = new Set(own.map(({id}) => id))
-    const sat = ended.filter(({heldOn}) => own.some((seat) => isSeatOccupiedOn(seat, heldOn)))
-    const came = sat.map(({id}) => stays.filter(({meetingId, memberId}) => meetingId === id && ids.has(memberId)))
-    const himself = came.filter((all) => all.some(({substitute}) => substitute === null)).length
-    const last = own.toSorted((a, b) => a.fromDay.localeCompare(b.fromDay)).at(-1)
-    return {
-      seatId: last?.id ?? '',
-      capacity: last?.capacity ?? '',
-      of: sat.length,
-      himself,
-      substituted: came.filter((all) => all.length > 0).length - himself,
+/** How often each person attended while a member. An ex officio seat has a row for each of its holders. */
+export function countMemberAttendance(meetings: readonly HeldMeeting[]): MemberAttendanceTotals[] {
+  const totals = new Map<string, MemberAttendanceTotals>()
+  for (const {seats, stays} of meetings)
+    for (const {id, officialId, name, capacity} of seats.filter(({counts}) => counts)) {
+      const key = officialId ?? name
+      const {of = 0, himself = 0, substituted = 0} = totals.get(key) ?? {}
+      const own = stays.filter(({memberId}) => memberId === id)
+      const cameInPerson = own.some(({substitute}) => substitute === null)
+      totals.set(key, {
+        seatId: id,
+        name,
+        capacity,
+        of: of + 1,
+        himself: himself + Number(cameInPerson),
+        substituted: substituted + Number(own.length > 0 && !cameInPerson),
+      })
     }
-  })
+  return [...totals.values()]
 }
 
 export const taskTimelinessStatuses = ['inTime', 'late', 'overdue', 'open', 'doneUndated', 'openUndated'] as const

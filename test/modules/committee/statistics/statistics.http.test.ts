@@ -2,6 +2,11 @@ import test from 'ava'
 import {classifyTaskTimeliness} from '#modules/committee/statistics/statistics.ts'
 import {countQueries} from '../../../support/databases/queries.ts'
 import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {
+  createProceedingsFormActions,
+  proceedingsRowInput,
+  setUpUnrecordedPastMeeting,
+} from '../../../support/modules/committee/proceedings.ts'
 import {createTestPerson} from '../../../support/people.ts'
 
 type Row = {name: string; cells: {text: string; value: number | null}[]}
@@ -87,4 +92,33 @@ test('a task is on time on its due date, and overdue from the next day', (t) => 
   t.is(classifyTaskTimeliness({dueOn, doneOn: null}, '2027-01-15'), 'open')
   t.is(classifyTaskTimeliness({dueOn, doneOn: null}, '2027-01-16'), 'overdue')
   t.is(classifyTaskTimeliness({dueOn: null, doneOn: null}, '2030-01-01'), 'openUndated')
+})
+
+test('each holder of the governor’s seat is credited only with the meetings of his own time in office', async (t) => {
+  const office = await setUpUnrecordedPastMeeting(t, [])
+  const {deps, unitId, committeeId, members, record, plain, post, read} = office
+  const seat = deps.db.updateTable('committeeMember').where('id', '=', members[0]?.id ?? '')
+  await seat.set({office: 'governor', name: 'ผู้ว่าราชการจังหวัด', accountId: null}).execute()
+  for (const [name, term] of [
+    ['นายเดิม ก่อนหน้า', {toDay: '2027-01-17'}],
+    ['นายใหม่ ต่อมา', {fromDay: '2027-01-18'}],
+  ] as const) {
+    const {accountId} = await createTestPerson(deps, {roles: ['governor'], unitId, name})
+    await deps.db.updateTable('roleGrant').set(term).where('accountId', '=', accountId).execute()
+  }
+  await record(plain)
+  const meeting = await post('/meetings', {committeeId, heldOn: '20/1/2570', startsAt: '09:30', place: 'ห้องเดิม'})
+  await post(`${meeting}/notice`, {letter: 'มห 2', sentOn: '16/1/2570', version: '1'})
+  const confirming = proceedingsRowInput((await read(meeting)).agenda[1].items[0].href, {outcome: 'noted'})
+  const absent = proceedingsRowInput(members[0]?.id, {attendance: 'absent', absence: 'ติดราชการ'})
+  await createProceedingsFormActions(t, {...office, meeting}).record({...plain, ...confirming, ...absent})
+  const rows: Row[] = (await read(`/committees/${committeeId}/statistics`)).tables[1].rows
+  t.deepEqual(
+    rows.slice(0, 3).map(({name, cells}) => [name, cells[1]?.value, cells[3]?.value]),
+    [
+      ['นายเดิม ก่อนหน้า', 1, 0],
+      ['นายใหม่ ต่อมา', 0, 1],
+      ['นายวีระ กล้าหาญ', 2, 0],
+    ],
+  )
 })
