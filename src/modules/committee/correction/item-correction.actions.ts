@@ -1,5 +1,6 @@
 // Corrects an agenda item that the meeting has already dealt with. Adding a person whom the item concerns does not
 // recuse any member automatically at this stage, because the minutes must show who actually took part.
+
 import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
@@ -10,9 +11,10 @@ import {listCarryOverSuccessors} from '../agenda/papers.store.ts'
 import {listItemRecusals, recusals} from '../agenda/recusal.store.ts'
 import {getSeatHolderPersonId, isRecusalActive} from '../agenda/recusal.ts'
 import {copyRecusals, findInterestConflicts} from '../agenda/recusal-detection.ts'
-import {copyTitleToSuccessorItems} from '../follow-up/follow-up.actions.ts'
+import {copyTextsToSuccessorItems} from '../follow-up/follow-up.actions.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate, type Seat} from '../meeting/seat.store.ts'
+import type {ItemTexts} from '../offer/offer.texts.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
 import {summarizeChallengeBallots} from '../resolution/resolution.actions.ts'
 import {ballots, findAgendaItemResolution, listResolutionBallots, resolutions} from '../resolution/resolution.store.ts'
@@ -118,6 +120,19 @@ export async function recountVotersWithInterestConflict(
     await resolutions.change(tx, resolution, {conflicted}, 'corrected', reason ? {reason} : {})
 }
 
+/** Corrects the texts of an item that the meeting has dealt with, and of the later items that repeat them. */
+export async function correctAgendaItemTexts(
+  tx: Tx,
+  item: AgendaItemTable,
+  texts: ItemTexts,
+  payload: Parameters<typeof agendaItems.change>[4],
+): Promise<void> {
+  await agendaItems.change(tx, item, texts, 'changed', payload)
+  await copyTextsToSuccessorItems(tx, item, texts)
+  const resolution = await findAgendaItemResolution(tx.db, tx.ability, item.id)
+  if (resolution) await indexResolutionTexts(tx.db, resolution.resolvedOn, [texts.title])
+}
+
 /**
  * Corrects the text, parties and recusals of an item that the meeting has dealt with.
  * @throws Refusal conflict; invalid at `parties`, or at `recusalIds` if the recused member is a party to the item
@@ -141,8 +156,7 @@ export async function correctClosedAgendaItem(
   const concerned = isUntouched
     ? {}
     : {before: {parties: joinPartyNames(stored)}, after: {parties: joinPartyNames(people)}}
-  await agendaItems.change(tx, item, {title, background, proposal}, 'changed', {...concerned, reason})
-  await copyTitleToSuccessorItems(tx, item, title)
+  await correctAgendaItemTexts(tx, item, {title, background, proposal}, {...concerned, reason})
   await setAgendaItemParties(tx.db, id, people)
   const conflicts = await findInterestConflicts(tx, room.seats, people)
   for (const recusalId of input.recusalIds) {
@@ -155,6 +169,11 @@ export async function correctClosedAgendaItem(
   if (recusedId && ground) await recuseLate(tx, room, item, {memberId: recusedId, ground, reason})
   if (!isUntouched || recusedId) await recountVotersWithInterestConflict(tx, room, item, reason)
   const resolution = await findAgendaItemResolution(tx.db, tx.ability, id)
-  if (resolution) await indexResolutionTexts(tx.db, resolution.resolvedOn, [title, ...people.map(({name}) => name)])
+  if (resolution)
+    await indexResolutionTexts(
+      tx.db,
+      resolution.resolvedOn,
+      people.map(({name}) => name),
+    )
   await invalidateAllAbilities(tx)
 }

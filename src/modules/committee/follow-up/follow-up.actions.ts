@@ -1,5 +1,6 @@
 // Keeps the follow-up items on upcoming agendas in step with a committee's tasks and oversight letters.
-import type {Tx} from '#core'
+
+import {hasChangedFields, type Tx} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
 import type {Day} from '#thai'
 import {
@@ -21,6 +22,7 @@ import {copyRecusals} from '../agenda/recusal-detection.ts'
 import {oversightLetterSubject} from '../assignment/assignment.ts'
 import {listUnstartedMeetings, meetings} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
+import type {ItemTexts} from '../offer/offer.texts.ts'
 import {withLetterDocuments} from '../oversight/letter-document.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {
@@ -180,20 +182,24 @@ async function inheritRecusals(tx: Tx, meeting: MeetingTable, origin: AgendaItem
 }
 
 /**
- * Copies an item's corrected title to its carried-over and follow-up items, except those that the secretary has renamed
- * or a meeting has dealt with.
+ * Copies an item's corrected texts to its carried-over items, and its title to its follow-up items. A text stays if the
+ * secretary has reworded it there, or a meeting has dealt with that item.
  */
-export async function copyTitleToSuccessorItems(tx: Tx, earlier: AgendaItemTable, corrected: string): Promise<void> {
+export async function copyTextsToSuccessorItems(tx: Tx, earlier: AgendaItemTable, corrected: ItemTexts): Promise<void> {
   for (const {id} of await listCarriedOverAndFollowUpItems(tx.db, earlier.id)) {
     const item = await agendaItems.locked(tx, id, null)
-    const titleFrom = (title: string) =>
-      item.carriedFrom === earlier.id ? title : formatFollowUpItemTitle({...earlier, title})
-    const title = titleFrom(corrected)
-    if (item.title !== titleFrom(earlier.title) || item.title === title) continue
+    const isCarried = item.carriedFrom === earlier.id
+    const titleFrom = ({title}: ItemTexts) => (isCarried ? title : formatFollowUpItemTitle({...earlier, title}))
+    const follow = (name: 'background' | 'proposal') =>
+      isCarried && item[name] === earlier[name] ? corrected[name] : item[name]
+    const title = item.title === titleFrom(earlier) ? titleFrom(corrected) : item.title
+    const texts = {title, background: follow('background'), proposal: follow('proposal')}
+    if (!hasChangedFields(item, texts)) continue
     if (item.state === 'waiting' || item.state === 'open') {
-      await agendaItems.change(tx, item, {title})
-      if (item.toldOn) await recordAgendaChange(tx, item, {kind: 'changed', titleBefore: item.title, titleAfter: title})
+      await agendaItems.change(tx, item, texts)
+      const kind = title === item.title ? 'reworded' : 'changed'
+      if (item.toldOn) await recordAgendaChange(tx, item, {kind, titleBefore: item.title, titleAfter: title})
     }
-    await copyTitleToSuccessorItems(tx, item, title)
+    await copyTextsToSuccessorItems(tx, item, texts)
   }
 }

@@ -1,10 +1,13 @@
 // Records the proceedings of a meeting in one transaction, and drafts its minutes.
+
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalid, orNotFound, type Problem} from '#lib'
+import {isSameNormalisedText} from '#thai'
 import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {addUnconfirmedMinutesToAgendas} from '../agenda/confirmation-item.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {replaceAttendance} from '../correction/correction.store.ts'
+import {correctAgendaItemTexts} from '../correction/item-correction.actions.ts'
 import {buildElectronicMeetingColumns} from '../meeting/meeting.actions.ts'
 import {meetingReplies, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {wasRecordedLiveAtMeeting} from '../meeting/meeting.ts'
@@ -85,6 +88,7 @@ export async function recordProceedings(
     })
   }
   if (problems.length > 0) throw invalid(problems)
+  await correctItemTexts(tx, before, input, reason)
 
   if (before.row.state !== 'ended') {
     await deferUndecidedItems(tx, row, hours.endedAt)
@@ -92,7 +96,7 @@ export async function recordProceedings(
   }
   if (meeting && !hasFailed) {
     await recordAbsences(tx, before, input.members)
-    await draftMinutes(tx, before, meeting)
+    await draftMinutes(tx, before, meeting, input.minutesTexts[0])
   }
   await deleteProceedingsDrafts(tx.db, {meetingId, accountId: tx.actor.accountId ?? ''})
   await continueAdoption(tx, deps, before, input)
@@ -188,11 +192,24 @@ async function recordAbsences(
   }
 }
 
-async function draftMinutes(tx: Tx, {row, minutes: earlier}: Proceedings, {guests, takenBy}: ProceedingsMeetingInput) {
+async function correctItemTexts(tx: Tx, {editable}: Proceedings, {itemTexts}: ProceedingsInput, reason?: string) {
+  for (const {key, ...texts} of itemTexts) {
+    const shown = orNotFound(editable.find(({id}) => id === key))
+    if ((['title', 'background', 'proposal'] as const).some((name) => !isSameNormalisedText(shown[name], texts[name])))
+      await correctAgendaItemTexts(tx, await agendaItems.locked(tx, key, null), texts, reason ? {reason} : {})
+  }
+}
+
+async function draftMinutes(
+  tx: Tx,
+  {row, minutes: earlier}: Proceedings,
+  {guests, takenBy}: ProceedingsMeetingInput,
+  typed: ProceedingsInput['minutesTexts'][number] | undefined,
+) {
   if (!earlier) await createDraftMinutes(tx, row.id)
   else if (!wasRecordedLiveAtMeeting(row, row.endedAt)) await proposeMinutesCompletionDate(tx, row.id)
   const minutes = orNotFound(await findMinutesOfMeeting(tx.db, row.id))
-  const {opening, closing, checkedBy, version} = minutes
-  if (hasChangedFields(minutes, {guests, takenBy}))
-    await editMinutes(tx, row.id, {guests, takenBy, opening, closing, checkedBy, version})
+  const {opening, closing, checkedBy} = typed ?? minutes
+  const texts = {guests, takenBy, opening, closing, checkedBy}
+  if (hasChangedFields(minutes, texts)) await editMinutes(tx, row.id, {...texts, version: minutes.version})
 }

@@ -4,6 +4,7 @@ import type {Translate} from '#core'
 import {pluckIds} from '#lib'
 import {field, type Input, type Option} from '#web'
 import {checkboxFlag, multipleChoiceSchema, optionalChoice, optionalText} from '#web/fields'
+import {agendaItemFields} from '../agenda/agenda-item.fields.ts'
 import {meetingFields, noReasonGiven} from '../meeting/meeting.fields.ts'
 import {clockTimeSchema, optionalClockTimeSchema} from '../meeting/meeting.ts'
 import {buildMemberSelectOptions} from '../meeting/meeting-reading.ts'
@@ -53,8 +54,8 @@ const meetingPart = (members: readonly Seat[]) => ({
     meetingFields.controls.schema,
   ),
   presider: presiderField(members, 'presider'),
-  guests: field.custom({...minutesFields.guests.widget, label: 'minutes.field.guests'}, minutesFields.guests.schema),
-  takenBy: field.text(240, {label: 'minutes.field.takenBy'}),
+  guests: withLabel(minutesFields.guests, 'minutes.field.guests'),
+  takenBy: withLabel(minutesFields.takenBy, 'minutes.field.takenBy'),
 })
 
 /** Builds the field that selects the first or the last item at which a member was present. */
@@ -152,11 +153,29 @@ const challengePart = (members: readonly Seat[]) => ({
   keepVotesFor: field.integer(0, 200, {label: 'room.recuse.keepVotesFor', help: help('keepVotesFor'), optional: true}),
 })
 
+/** Takes a field from another form, with the label that it has there. */
+const withLabel = <F extends {widget: object}>(each: F, label: string): F => ({
+  ...each,
+  widget: {...each.widget, label},
+})
+
+const itemTextPart = {
+  title: withLabel(agendaItemFields.title, 'agenda.field.title'),
+  background: withLabel(agendaItemFields.background, 'agenda.field.background'),
+  proposal: withLabel(agendaItemFields.proposal, 'agenda.field.proposal'),
+}
+
+const minutesTextPart = {
+  opening: withLabel(minutesFields.opening, 'minutes.field.opening'),
+  closing: withLabel(minutesFields.closing, 'minutes.field.closing'),
+  checkedBy: withLabel(minutesFields.checkedBy, 'minutes.field.checkedBy'),
+}
+
 export const itemAbsenceKey = (itemId: string, memberId: string): string => `${itemId}-${memberId}`
 
 /**
  * Builds the form's rows for the given seats and items. A chair who records only individual items gets no rows for the
- * meeting or its attendance.
+ * meeting or its attendance. Once there are minutes, the form has all their other texts too, because it can lock them.
  */
 function buildFormRows({
   seats,
@@ -164,7 +183,8 @@ function buildFormRows({
   isSecretary,
   recusals,
   numbers,
-}: Pick<Proceedings, 'seats' | 'editable' | 'isSecretary' | 'recusals' | 'numbers'>) {
+  minutes,
+}: Pick<Proceedings, 'minutes' | 'seats' | 'editable' | 'isSecretary' | 'recusals' | 'numbers'>) {
   const items = editable.map(({id, title}) => ({value: id, label: `${numbers.get(id) ?? ''} ${title}`}))
   const members = seats.filter(({counts}) => counts)
   const nameOf = (key: string) => seats.find(({id}) => key.endsWith(id))?.name ?? ''
@@ -178,6 +198,12 @@ function buildFormRows({
     }),
     members: field.rows({keys: isSecretary ? pluckIds(seats) : [], fieldsOf: (key) => memberPart(nameOf(key), items)}),
     items: field.rows({keys: pluckIds(editable), fieldsOf: () => itemFields}),
+    itemTexts: field.rows({keys: minutes ? pluckIds(editable) : [], fieldsOf: () => itemTextPart}),
+    minutesTexts: field.rows({
+      keys: minutes && isSecretary ? ['minutes'] : [],
+      nameOf: (name) => name,
+      fieldsOf: () => minutesTextPart,
+    }),
     away: field.rows({
       keys: editable.flatMap((item) => members.map(({id}) => itemAbsenceKey(item.id, id))),
       fieldsOf: (key) => awayPart(nameOf(key)),
@@ -193,7 +219,7 @@ const reason = field.textarea(2000, {label: 'correction.reason', help: help('rea
 const optionalReason = field.textarea(2000, {label: 'correction.reason', optional: true})
 
 export const proceedingsFields = {
-  ...buildFormRows({seats: [], editable: [], isSecretary: false, recusals: [], numbers: new Map()}),
+  ...buildFormRows({seats: [], editable: [], isSecretary: false, recusals: [], numbers: new Map(), minutes: undefined}),
   reason: field.asRemovableField(reason),
   answers: buildRemarkAnswerFields([]),
   /** Sent by the button that also confirms adopted minutes. */

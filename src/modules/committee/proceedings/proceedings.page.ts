@@ -16,7 +16,7 @@ import type {ProceedingsFormValues} from './recorded-values.ts'
 type FieldModel = FormModel['list'][number]
 
 /** The names of an item's long text fields. The browser omits an unchanged field from the request, to keep the request small. */
-export const longTextFieldNames = ['discussion', 'text'] as const
+export const longTextFieldNames = ['discussion', 'text', 'title', 'background', 'proposal'] as const
 
 const pickRowFields = <const Name extends string>({fields}: FormModel, key: string, names: readonly Name[]) =>
   Object.fromEntries(names.map((name) => [name, fields[field.rowField(name, key)] ?? null])) as Record<
@@ -103,6 +103,10 @@ function buildItemRow(
     anchor: `item-${item.id}`,
     place: numbers.get(item.id) ?? '',
     title: item.title,
+    titleField: row.title,
+    areTextsUnfolded:
+      proceedings.adoption !== null ||
+      [row.title, row.background, row.proposal].some((each) => each && !isRecorded(each)),
     href: agendaItemPath(item),
     penalty: isDisciplinaryPenaltyItem(item) ? row.penalty : null,
     corrected: !isDecided && awaitingConfirmation.includes(item.sourceId ?? '') ? row.corrected : null,

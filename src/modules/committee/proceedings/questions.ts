@@ -1,13 +1,13 @@
 // The warnings that the secretary must confirm before the proceedings are saved. A breach of procedure is recorded as
 // it happened, so it causes a warning and not an error.
-import type {Reader, Translate} from '#core'
+import {type Reader, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {type Day, isSameNormalisedText} from '#thai'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {findInterestConflicts} from '../agenda/recusal-detection.ts'
 import {pickQuorumCounts} from '../meeting/now.page.ts'
-import {listVoteWarningsToConfirm} from '../resolution/resolution.page.ts'
+import {defaultResolutionText, listVoteWarningsToConfirm} from '../resolution/resolution.page.ts'
 import {listResolutionTasks} from '../resolution/resolution.store.ts'
 import type {ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
@@ -51,6 +51,9 @@ async function itemQuestions(
   const questions: Message[] = []
   if (resolution && !hasResolution(outcome))
     questions.push(question('resolutionRemoved', {tasks: (await listResolutionTasks(source.db, resolution.id)).length}))
+  const shownText = resolution?.text ?? defaultResolutionText(item, translator('th'))
+  if (!hasResolution(outcome) && statement.text !== null && !isSameNormalisedText(statement.text, shownText))
+    questions.push(question('textUnused'))
   if (outcome === 'withdrawn') questions.push(question('withdrawn'))
   if (!wasItemConsidered(outcome)) return questions
   if (!quorum.holds && outcome !== 'unfinished')

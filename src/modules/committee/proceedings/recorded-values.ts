@@ -68,6 +68,11 @@ function meetingValues(proceedings: Proceedings): ProceedingsFormValues {
     presider: meetingPresiderId(proceedings) ?? '',
     guests: minutes?.guests ?? '',
     takenBy: minutes?.takenBy ?? '',
+    ...(minutes && {
+      opening: minutes.opening ?? '',
+      closing: minutes.closing ?? '',
+      checkedBy: minutes.checkedBy ?? '',
+    }),
   }
 }
 
@@ -142,6 +147,7 @@ function itemValues(proceedings: Proceedings, item: AgendaItemTable): Proceeding
     })
   const own = rowValues(item.id, {
     outcome: getRecordedAgendaItemOutcome(item, resolution, row),
+    ...(proceedings.minutes && {title: item.title, background: item.background, proposal: item.proposal}),
     discussion: item.discussion,
     text: resolution?.text,
     way: isCounted ? resolution.way : 'show',

@@ -162,6 +162,8 @@ export function validateProceedings(input: Partial<ProceedingsInput>, proceeding
     meeting: meetings.map((each) => (hasHours ? each : {...each, opened: '00:00', ended: '23:59'})),
     members,
     items: items.filter(isComplete),
+    itemTexts: [],
+    minutesTexts: [],
     away,
     challenges: challenges.filter(isComplete),
     reason: null,

@@ -5,8 +5,11 @@ import {
   createProceedingsFormActions,
   extractIdFromPathEnd,
   proceedingsRowInput,
+  readProceedingsDefaults,
   setUpMinutesToAdopt,
+  setUpUnrecordedPastMeeting,
 } from '../../../support/modules/committee/proceedings.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 
 type Office = Awaited<ReturnType<typeof setUpMinutesToAdopt>>
 
@@ -72,4 +75,33 @@ test('a resolution that asks for corrections says so, even if its proposed text 
   const office = await setUpMinutesToAdopt(t)
   await recordNextMeeting(t, office, {corrected: 'yes', text: 'รับรองรายงานการประชุม'})
   t.like(await office.read(`${office.meeting}/proceedings`), {notices: [{text: 'รับรองรายงานการประชุม โดยมีการแก้ไข'}]})
+})
+
+test('the form that confirms minutes shows and corrects every text that it locks', async (t) => {
+  const office = await setUpMinutesToAdopt(t)
+  const {deps, secretary, meeting, items, read, record} = office
+  await recordNextMeeting(t, office, withCorrections)
+  const {text: html} = await secretary.get(`${meeting}/proceedings`)
+  t.regex(html, /<textarea[^>]* name="proposal-\w+"[^>]*>\s*เห็นชอบตามที่เสนอ/)
+  t.deepEqual(await listHtmlValidationErrors(html), [])
+  const texts = {title: 'ชื่อที่แก้', background: 'ที่มาที่แก้', proposal: 'ขออนุมัติ 60,000 บาท'}
+  const own = {opening: 'ประธานกล่าวเปิด', closing: 'ประธานกล่าวขอบคุณ', checkedBy: 'นายตรวจ ทาน'}
+  await record({confirmsMinutes: 'yes', ...own, ...proceedingsRowInput(items[0], texts)})
+  const {badge, document} = await read(`${meeting}/minutes`)
+  t.is(badge.label, 'รับรองแล้ว')
+  for (const text of Object.values({...texts, ...own})) t.true(JSON.stringify(document).includes(text), text)
+  const confirmed = deps.db.selectFrom('minutes').select('completedOn').where('state', '=', 'confirmed')
+  t.deepEqual(await confirmed.execute(), [{completedOn: '2027-01-20'}], 'they were entered after their adoption')
+})
+
+test('a corrected proposal reaches the item that was carried over, and a resolution that would be dropped is queried', async (t) => {
+  const {deps, secretary, meeting, committeeId, items, plain, record, post} = await setUpUnrecordedPastMeeting(t)
+  await record({...plain, ...proceedingsRowInput(items[0], {outcome: 'deferred'})})
+  await post('/meetings', {committeeId, heldOn: '20/2/2570', startsAt: '09:30', place: 'ห้องเดิม'})
+  await record(proceedingsRowInput(items[0], {proposal: 'ขออนุมัติ 60,000 บาท'}))
+  const carried = deps.db.selectFrom('agendaItem').select('proposal').where('carriedFrom', 'is not', null)
+  t.deepEqual(await carried.execute(), [{proposal: 'ขออนุมัติ 60,000 บาท'}])
+  const typed = {...proceedingsRowInput(items[1], {text: 'ให้ทบทวน'}), confirmed: 'none'}
+  const shown = await readProceedingsDefaults(secretary, meeting)
+  t.regex((await secretary.post(`${meeting}/proceedings`, {...shown, ...typed})).text, /ข้อความนั้นจึงจะไม่ถูกบันทึก/)
 })
