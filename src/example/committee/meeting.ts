@@ -144,7 +144,7 @@ async function planAndSendNotice(house: MeetingContext, heldOn: Day, matters: re
   })
   // Agenda items that follow up earlier resolutions are added at the end of the transaction that plans the meeting.
   // Renaming them therefore needs a second transaction.
-  await onDay(house, notice, '02:15', (tx) => retitleStandardItems(tx, id))
+  await onDay(house, notice, '02:15', (tx) => retitleStandardItems(tx, house.deps, id))
   const input = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
   await onDay(house, notice, '02:30', (tx) => sendMeetingNotice(tx, house.deps, id, input))
   return {id, seats: (await listSeatsOnDate(house.deps.db, house.committeeId, heldOn)).filter(({counts}) => counts)}

@@ -42,7 +42,7 @@ async function chooseBackground(db: Reader, {background, sourceSubject, sourceId
  * Replaces the titles and backgrounds of a meeting's standard items (confirmation of minutes and follow-ups) with the
  * texts in the example's language.
  */
-export async function retitleStandardItems(tx: Tx, meetingId: string): Promise<void> {
+export async function retitleStandardItems(tx: Tx, deps: Deps, meetingId: string): Promise<void> {
   const waiting = tx.db.selectFrom('agendaItem').selectAll().where('state', '=', 'waiting')
   for (const item of await waiting.where('meetingId', '=', meetingId).execute()) {
     const title = await chooseTitle(tx.db, item)
@@ -51,11 +51,11 @@ export async function retitleStandardItems(tx: Tx, meetingId: string): Promise<v
     const {proposal} = item
     const part = item.part === 2 ? '2' : '3'
     const input = {part, kind: null, title, background, proposal, secrecy: 'open', parties: null} as const
-    await changeAgendaItem(tx, meetingId, item.id, input, item.version)
+    await changeAgendaItem(tx, deps, item, {...input, version: item.version}, {})
   }
 }
 
 export async function retitleDraftAgendas(deps: Deps): Promise<void> {
   const drafts = await deps.db.selectFrom('meeting').select('id').where('state', '=', 'draft').execute()
-  for (const {id} of drafts) await runAsAccount(deps, 'secretary', (tx) => retitleStandardItems(tx, id))
+  for (const {id} of drafts) await runAsAccount(deps, 'secretary', (tx) => retitleStandardItems(tx, deps, id))
 }

@@ -26,8 +26,8 @@ export type AgendaProposalKind = {
   may(ability: Ability): boolean
   /**
    * Loads in one batch the records that the user may propose to a committee: either those with the given `ids`, or up
-   * to `most` records that need a decision now. The committee reads an offered record again after each of its events,
-   * and its texts replace the offered ones in undecided agenda items, unless the secretary has reworded them.
+   * to `most` records that need a decision now. The committee reads an offered record again after each of its events.
+   * Its texts replace the offered ones in agenda items that are neither sent nor reworded.
    */
   offers(
     deps: Pick<Deps, 'clock'> & {db: Reader},

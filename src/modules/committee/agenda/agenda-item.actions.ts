@@ -1,4 +1,4 @@
-import {assertVersionUnchanged, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {
   findOfficialsByName,
@@ -7,10 +7,12 @@ import {
   splitNameAndPositionNumber,
 } from '#modules/personnel'
 import type {AffectedPerson} from '#services/agenda-offers'
+import type {ProposalAnswers} from '#services/proposed-texts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {loadCommitteeRef, meetings} from '../meeting/meeting.store.ts'
 import {isMeetingOver} from '../meeting/meeting.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
+import {saveItemTexts} from '../offer/offer.texts.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import type {AgendaItemInput} from './agenda-item.fields.ts'
 import {
@@ -170,16 +172,16 @@ const nextPosition = async (tx: Tx, {id}: MeetingTable, part: number): Promise<n
 
 export async function changeAgendaItem(
   tx: Tx,
-  meetingId: string,
-  id: string,
-  input: AgendaItemInput,
-  version: number,
+  deps: Deps,
+  {id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>,
+  {version, ...input}: AgendaItemInput & {version: number},
+  answers: ProposalAnswers,
 ): Promise<void> {
   const meeting = await lockMeetingAgenda(tx, meetingId)
   const row = await lockWaitingItem(tx, meetingId, id, version)
   const committee = await loadCommitteeRef(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, input)
-  const {parties, part, ...labels} = input
+  const {parties, part, ...labels} = {...input, ...(await saveItemTexts(tx, deps, row, input, answers))}
   if (row.sourceId !== null && row.kind === 'serious-discipline' && row.secrecy !== 'open') assertSecret(input)
   const moved = Number(part) !== row.part
   if (moved && row.toldOn !== null) throw invalidField('part', 'agenda.problem.numbersTold')
@@ -191,7 +193,9 @@ export async function changeAgendaItem(
   await agendaItems.change(tx, row, changes, 'changed', concerned)
   await setAgendaItemParties(tx.db, id, people)
   const kind = row.title === labels.title ? 'reworded' : 'changed'
-  if (row.toldOn !== null) await recordAgendaChange(tx, row, {kind, titleBefore: row.title, titleAfter: labels.title})
+  const isChanged = before !== after || hasChangedFields(row, changes)
+  if (row.toldOn !== null && isChanged)
+    await recordAgendaChange(tx, row, {kind, titleBefore: row.title, titleAfter: labels.title})
   await syncItemRecusals(tx, row, await listSeatsOnDate(tx.db, meeting.committeeId, meeting.heldOn))
 }
 

@@ -1,6 +1,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict} from '#lib'
 import {loadTimeline} from '#services/history'
+import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
 import {
   buildTranslatedOptions,
   type Ctx,
@@ -21,6 +22,7 @@ import {meetingCrumbs, requireEditableMeeting, requireVisibleMeeting} from '../m
 import {buildLiveMeetingStatus} from '../meeting/now.page.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
+import {offeredItemTexts} from '../offer/offer.texts.ts'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {lockProceedings} from '../proceedings/proceedings.actions.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
@@ -136,13 +138,15 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     fields: agendaItemFields,
     widgets: ({row}, t) => kindWidget(row, t),
     merges: true,
+    proposes: createFormProposals(deps, offeredItemTexts, {rowOf: ({item}: RequestedAgendaItem) => item}),
     values: async ({item}) => ({
       ...item,
       parties: (await listAgendaItemParties(deps.db, [item.id])).map(({name}) => name).join('\n'),
     }),
     version: ({item}) => item.version,
     page: ({row}, t) => ({above: meetingCrumbs(row, t)}),
-    run: (tx, {row, item}, input, {version}) => changeAgendaItem(tx, row.id, item.id, input, version),
+    run: (tx, {item}, input, {version, ctx}) =>
+      changeAgendaItem(tx, deps, item, {...input, version}, readProposalAnswers(ctx)),
     respond: (_, {item}, ctx) => redirectToSavedItem(ctx, deps, item, {flash: {key: 'agenda.said.changed'}}),
   })
   form('withdrawal', {

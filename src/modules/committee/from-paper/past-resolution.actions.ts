@@ -9,7 +9,7 @@ import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {assignTaskToOwners, removeAnswerFiles} from '../assignment/assignment.actions.ts'
 import {resolutionTaskSubject} from '../assignment/assignment.ts'
 import {createTaskOwnersResolver} from '../assignment/owner.ts'
-import {copyTitleToSuccessorItems, syncFollowUpItems} from '../follow-up/follow-up.actions.ts'
+import {copyTextsToSuccessorItems, syncFollowUpItems} from '../follow-up/follow-up.actions.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
 import {
   findAgendaItemResolution,
@@ -18,7 +18,6 @@ import {
   resolutionTasks,
 } from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {redraftResolutionLetters} from '../resolution/resolution-letter.actions.ts'
 import {listResolutionLetters} from '../resolution/resolution-letter.store.ts'
 import type {MeetingTable, ResolutionTable} from '../tables.ts'
 import type {PastResolution} from './past-meeting.fields.ts'
@@ -108,10 +107,8 @@ export async function correctResolutionFromPaper(
   await resolutions.change(tx, resolution, {text}, 'copy-corrected', {reason})
   await indexResolutionTexts(tx.db, meeting.heldOn, [text, title])
   // A task whose text only repeats the resolution gets the corrected wording too.
-  const before = await listResolutionTasks(tx.db, resolution.id)
-  for (const task of before)
+  for (const task of await listResolutionTasks(tx.db, resolution.id))
     if (task.what === resolution.text && task.what !== text)
       await resolutionTasks.change(tx, task, {what: text}, 'task-corrected', {reason})
-  await redraftResolutionLetters(tx, before)
-  await copyTitleToSuccessorItems(tx, item, title)
+  await copyTextsToSuccessorItems(tx, item, {...item, title})
 }

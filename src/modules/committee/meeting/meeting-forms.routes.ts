@@ -1,10 +1,13 @@
 // The forms that plan, call, postpone and cancel a meeting, and a member's reply.
 
-import {canSome, type Deps} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound, readJson} from '#lib'
 import {buildDraftLinksNotice, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {buildTranslatedOptions, type Ctx, correctionForm, field, formGroup, type Routes} from '#web'
+import {listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {buildEnclosureProblemsNotice} from '../agenda/enclosure-check.ts'
+import {offeredItemTexts} from '../offer/offer.texts.ts'
 import {deferUndecidedItems} from '../room/room.actions.ts'
 import {invitationTemplate} from './invitation.paper.ts'
 import {cancelMeeting, changeMeeting, planMeeting} from './meeting.actions.ts'
@@ -117,6 +120,14 @@ export function meetingFormRoutes(router: Routes, deps: Deps): void {
   form('notice', {
     path: `${meetingRoute}/notice`,
     requireOpen: requireDraft,
+    async elsewhere({id}, {state: {caller}}) {
+      for (const item of await listVisibleAgendaItems(deps.db, caller.ability, id)) {
+        const canEdit = can(caller.ability, 'edit', agendaItemSubject, item)
+        const review = canEdit && (await offeredItemTexts.findFormToReview(deps, item))
+        if (review) return review
+      }
+      return null
+    },
     fields: {...meetingNoticeFields, ...signedOriginalFields},
     part: signedInvitation,
     widgets: (row) => (row.recallOf === null || meetingRequirements(row).decidesDisputes ? {recallStated: null} : {}),

@@ -18,7 +18,7 @@ import {
   type OfferRow,
   proposedAgendaItems,
 } from './offer.store.ts'
-import {getAgendaProposalKinds, parseAffectedPeople, toOfferTitle} from './offer.ts'
+import {getAgendaProposalKinds, parseAffectedPeople, toAgendaItemTexts, toOfferTitle} from './offer.ts'
 import {proposalSubject} from './proposal.ts'
 import type {ProposedAgendaItemTable} from './tables.ts'
 
@@ -156,13 +156,11 @@ export async function addOfferToAgenda(
   meeting: MeetingTable,
   part: number,
 ): Promise<string> {
-  const {kind, title, background, proposal, secrecy, subject, subjectId} = offer
+  const {kind, secrecy, subject, subjectId} = offer
   const matter = {
     part,
     kind,
-    title,
-    background: [background, offer.note].filter((each) => each !== null).join('\n\n') || null,
-    proposal,
+    ...toAgendaItemTexts(offer),
     secrecy,
     // Link the agenda item to the record that it is about, so that the record's page can show the resolution. Skip this
     // for a committee member's own proposal, which is not about another record.

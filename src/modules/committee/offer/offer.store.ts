@@ -1,5 +1,6 @@
 import {type Ability, cachedQuery, type Reader, readInBatches, type SqlCondition, visible, withEvents} from '#core'
 import {provinceOfUnit} from '#modules/personnel'
+import type {AgendaItemTable} from '../tables.ts'
 import type {ProposedAgendaItemTable} from './tables.ts'
 
 /**
@@ -52,6 +53,18 @@ export async function listSourcesOfItems(db: Reader, itemIds: readonly string[])
   )
   return rows.flatMap(({sourceId}) => sourceId ?? [])
 }
+
+/** Finds the offer from which an agenda item, or the item that it continues, was made. */
+export const findOfferOfItem = (db: Reader, {id, committeeId, sourceSubject, sourceId}: AgendaItemTable) =>
+  db
+    .selectFrom('agendaOffer')
+    .selectAll()
+    .where('subject', '=', sourceSubject ?? '')
+    .where('subjectId', '=', sourceId ?? '')
+    .where('committeeId', '=', committeeId)
+    .where('itemId', '<=', id)
+    .orderBy('itemId', 'desc')
+    .executeTakeFirst()
 
 const selectOffersWithCommittee = (db: Reader) =>
   db

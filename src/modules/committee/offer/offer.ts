@@ -27,3 +27,10 @@ export const getAgendaProposalKinds = (modules: readonly Module[]): Map<string, 
 
 /** Shortens a record's title to the length of an agenda item's title. */
 export const toOfferTitle = (title: string): string => title.slice(0, 240).trim()
+
+/** Returns the texts that an offer proposes for its agenda item. The department's note follows the record's facts. */
+export const toAgendaItemTexts = ({title, background, note, proposal}: ProposedAgendaItemTable) => ({
+  title,
+  background: [background, note].filter((each) => each !== null).join('\n\n') || null,
+  proposal,
+})

@@ -116,8 +116,10 @@ export async function withdrawOfferedMatter(tx: Tx, matter: MatterProposedForAge
   const {offer} = matter
   if (offer.state === 'waiting')
     await proposedAgendaItems.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject})
-  for (const {id, state} of undecidedItems(matter))
-    if (state === 'waiting') await markAgendaItemWithdrawn(tx, await agendaItems.locked(tx, id, null))
+  for (const {id} of undecidedItems(matter)) {
+    const item = await agendaItems.locked(tx, id, null)
+    if (item.state === 'waiting') await markAgendaItemWithdrawn(tx, item)
+  }
 }
 
 /**

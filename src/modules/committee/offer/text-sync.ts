@@ -1,33 +1,38 @@
-// Keeps the texts of an offer, and of its undecided agenda items, equal to what the offered record says now.
+// Keeps an offer, and the agenda items that members do not have yet, equal to what the offered record says now.
 import {type Deps, hasChangedFields, systemActor, type Tx} from '#core'
-import type {AgendaProposal, AgendaProposalKind} from '#services/agenda-offers'
+import type {AgendaProposalKind} from '#services/agenda-offers'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
+import type {AgendaItemTable} from '../tables.ts'
 import {proposedAgendaItems} from './offer.store.ts'
+import {offeredItemTexts, resolveItemTexts, saveItemTexts} from './offer.texts.ts'
 import {toOfferTitle} from './offer.ts'
 import {withdrawOfferedMatter} from './source.actions.ts'
 import {listOfferedMatters} from './source.store.ts'
 
-type AgendaProposalTexts = Pick<AgendaProposal, 'title' | 'background' | 'proposal'>
+const keep = {choice: 'keep'} as const
 
-/** Replaces the offered paragraph where it is still whole, and keeps what the secretary wrote around it. */
-const replaceText = (text: string | null, before: string | null, after: string | null) =>
-  text && before && after ? text.replace(before, () => after) : text
-
-/** If the secretary has reworded the offered facts, her text stays, and the changed facts are added below it. */
-const followFacts = (text: string | null, before: string | null, after: string | null) =>
-  text && before && after && before !== after && !text.includes(before)
-    ? `${text}\n\nข้อมูลล่าสุด: ${after}`
-    : replaceText(text, before, after)
-
-const followTexts = (item: AgendaProposalTexts, before: AgendaProposalTexts, after: AgendaProposalTexts) => ({
-  title: item.title === before.title ? after.title : item.title,
-  background: followFacts(item.background, before.background, after.background),
-  proposal: replaceText(item.proposal, before.proposal, after.proposal),
-})
+async function writeResolvedTexts(tx: Tx, deps: Deps, id: string): Promise<void> {
+  const item = await agendaItems.locked(tx, id, null)
+  const texts = await resolveItemTexts(tx, deps, {...item, toldOn: null})
+  if (hasChangedFields(item, texts)) await agendaItems.change(tx, item, texts)
+}
 
 /**
- * Updates the texts. The matter is withdrawn instead if its record has been given up.
- * @returns whether a text changed
+ * Stores what the texts of a new item, or of an item from an earlier release, are based on. An item that was just
+ * carried over catches up with what has changed since it was deferred.
+ */
+async function storeFirstBases(tx: Tx, deps: Deps, item: AgendaItemTable): Promise<void> {
+  const hasBases = async () => (await offeredItemTexts.read(deps, tx.db, item)).some(({basis}) => basis !== null)
+  if (await hasBases()) return
+  if (item.carriedFrom) await offeredItemTexts.copyBases(tx, item.carriedFrom, item.id)
+  if (await hasBases()) await writeResolvedTexts(tx, deps, item.id)
+  else await saveItemTexts(tx, deps, item, item, {title: keep, background: keep, proposal: keep})
+}
+
+/**
+ * Updates the texts, or withdraws the matter if its record has been given up. The texts of an item that members already
+ * have stay as they are, and its secretary gets a task.
+ * @returns whether an offer changed
  */
 export async function syncOfferedTexts(
   tx: Tx,
@@ -38,19 +43,23 @@ export async function syncOfferedTexts(
   const matters = (await listOfferedMatters(tx.db, subject, [subjectId])).filter(
     ({offer}) => offer.state === 'waiting' || offer.state === 'placed',
   )
-  if (await kind.isAbandoned?.(tx.db, subjectId)) for (const matter of matters) await withdrawOfferedMatter(tx, matter)
+  const items = (matters[0]?.items ?? []).filter(({state}) => state === 'waiting' || state === 'open')
+  for (const item of items) await storeFirstBases(tx, deps, item)
+  const sent = items.filter((item) => !offeredItemTexts.isOpen(item))
+  if (await kind.isAbandoned?.(tx.db, subjectId)) {
+    for (const matter of matters) await withdrawOfferedMatter(tx, matter)
+    for (const item of sent) agendaItems.tell(tx, item, 'source-changed', {})
+    return false
+  }
   const ability = await deps.abilityOf(systemActor, tx.db)
   const [current] = await kind.offers({db: tx.db, clock: deps.clock}, ability, {ids: [subjectId]})
   if (!current) return false
   const texts = {title: toOfferTitle(current.title), background: current.background, proposal: current.proposal}
   const outdated = matters.filter(({offer}) => hasChangedFields(offer, texts))
-  for (const {offer, items} of outdated) {
-    await proposedAgendaItems.update(tx, offer, texts)
-    for (const {id} of items.filter(({state}) => state === 'waiting' || state === 'open')) {
-      const item = await agendaItems.locked(tx, id, null)
-      const changes = followTexts(item, offer, texts)
-      if (hasChangedFields(item, changes)) await agendaItems.change(tx, item, changes)
-    }
-  }
-  return outdated.length > 0
+  if (outdated.length === 0) return false
+  for (const {offer} of outdated) await proposedAgendaItems.update(tx, offer, texts)
+  for (const item of items)
+    if (sent.includes(item)) agendaItems.tell(tx, item, 'source-changed', {})
+    else await writeResolvedTexts(tx, deps, item.id)
+  return true
 }

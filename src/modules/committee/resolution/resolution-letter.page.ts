@@ -90,6 +90,8 @@ export const resolutionLetterTemplate: DocumentTemplate = {
   unkept: unarchivedDocumentsQuery('resolution-letter', 'resolutionLetter', 'sentOn'),
 }
 
+export const hasTaskRequests = (text: string): boolean => /^ขอให้/m.test(text)
+
 /** Whether the letter omits a task's wording or due date, or requests something that is no longer a task. */
 function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonly ResolutionTaskTable[]): boolean {
   const says = (phrase: string) => text.replace(/\s|พ\.ศ\./g, '').includes(phrase.replace(/\s|พ\.ศ\./g, ''))
@@ -98,7 +100,7 @@ function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonl
   // corrected.
   const named = !concerned || letterAddresseeByUnitGroup.has(concerned) ? tasks.filter(({what}) => says(what)) : []
   const own = [...filterTasksByOwner(tasks, concerned ?? ''), ...named]
-  if (own.length === 0) return /^ขอให้/m.test(text) && says(thai('resolutionLetter.toDo'))
+  if (own.length === 0) return hasTaskRequests(text) && says(thai('resolutionLetter.toDo'))
   const datedRequests = text.match(/^ขอให้.* ภายในวันที่/gm) ?? []
   if (datedRequests.length > groupResolutionTasks(own).filter(({dueOn}) => dueOn).length) return true
   return own.some(({what, dueOn}) => !says(what) || (dueOn !== null && !says(formatDay(dueOn, 'th', 'long'))))

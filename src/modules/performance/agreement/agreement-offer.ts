@@ -1,6 +1,6 @@
 // Lets an office's performance agreement be proposed for a committee's agenda. The committee can consider it before
 // signing, or review its results later.
-import {canSome} from '#core'
+import {canSome, rowById} from '#core'
 import type {AgendaProposalKind} from '#services/agenda-offers'
 import {listAgreementsForAgenda} from './agreement.store.ts'
 import {agreementTitle} from './agreement.ts'
@@ -22,5 +22,6 @@ export const agreementAgendaProposalKind: AgendaProposalKind = {
   // No one is recused. The targets belong to the office rather than to a person, so its head may take part in the
   // discussion.
   concerned: async () => [],
+  isAbandoned: async (db, id) => (await rowById(db, 'agreement', id))?.state === 'cancelled',
   sharesFiles: true,
 }

@@ -20,14 +20,15 @@ import {createTestPerson} from '../../../support/people.ts'
 const idOf = (path: string) => path.split('/').at(-1) ?? ''
 const status = async (client: Client, path: string) => (await client.get(path)).status
 
-/** Puts the waiting offer on the agenda of a new meeting, and sends the notice. */
-async function placeOffer(t: ExecutionContext, secretary: Client, committeeId: string) {
+/** Puts the waiting offer on the agenda of a new meeting, and sends the notice unless `isSent` is false. */
+async function placeOffer(t: ExecutionContext, secretary: Client, committeeId: string, isSent = true) {
   const plan = {committeeId, heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้อง 1'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
   const [offer] = (await secretary.getJson('/meetings/offers')).json().items
   const version = /name="version" value="(\d+)"/.exec((await secretary.get(offer.place)).text)?.[1] ?? ''
   const item = await postAcceptedForm(t, secretary, offer.place, {meetingId: idOf(meeting), part: '4', version})
-  await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 1', sentOn: '5/1/2570', version: '1'})
+  if (isSent)
+    await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 1', sentOn: '5/1/2570', version: '1'})
   return {meeting, item}
 }
 
@@ -65,7 +66,7 @@ async function offerOrder(t: ExecutionContext) {
     const fields = {part: '4', title: row.title, secrecy: row.secrecy, version: String(row.version)}
     await postAcceptedForm(t, secretary, `${item}/edit`, {...fields, parties})
   }
-  const place = () => placeOffer(t, secretary, committeeId)
+  const place = (isSent = true) => placeOffer(t, secretary, committeeId, isSent)
   const [chair, member] = [members[0]!.client, members[3]!.client]
   return {...office, hr, order, chair, member, otherId, official, add, remove, place, decide, listPeople}
 }
@@ -204,13 +205,20 @@ test('the upgrade job keeps out a member who was added to an order before the up
 })
 
 /** Offers a record to a new committee, puts it on an agenda, and returns a check of one member's access to the item. */
-async function offerToCommittee(t: ExecutionContext, deps: Deps, unitId: string, by: Client, offer: object) {
+async function offerToCommittee(
+  t: ExecutionContext,
+  deps: Deps,
+  unitId: string,
+  by: Client,
+  offer: object,
+  isSent = true,
+) {
   const committeeId = await insertTestCommittee(deps, unitId, {kind: 'working-group'})
   const nobody = await serve(t, deps)
   const {client} = await seatTestMember(deps, nobody, {committeeId, unitId, name: 'นายปิติ ยินดี', capacity: 'chair'})
   const secretary = nobody.as((await createTestPerson(deps, {roles: ['committee-secretary'], unitId})).cookie)
   await postAcceptedForm(t, by, '/meetings/offers', {...offer, committeeId})
-  const {item} = await placeOffer(t, secretary, committeeId)
+  const {item} = await placeOffer(t, secretary, committeeId, isSent)
   return () => status(client, item)
 }
 
@@ -231,7 +239,7 @@ test('a finding’s item follows the finding’s recommendation and withdrawal',
   const office = await setUpAuditedAgency(t, {today: '2027-01-15'})
   const {deps, auditor} = office
   const id = await office.issued()
-  await offerToCommittee(t, deps, office.id('จังหวัดมุกดาหาร'), auditor.client, {subject: 'Finding', ids: id})
+  await offerToCommittee(t, deps, office.id('จังหวัดมุกดาหาร'), auditor.client, {subject: 'Finding', ids: id}, false)
   await transact(deps, await consoleCaller(deps), async (tx) => {
     await tx.db.updateTable('finding').set({recommendation: 'ให้คืนเงิน'}).where('id', '=', id).execute()
     tx.record({type: 'audit.finding.corrected', subject: 'Finding', subjectId: id})
@@ -264,27 +272,6 @@ test('every kind of record that can be offered is known to these tests', async (
   t.deepEqual(kinds.sort(), ['Agreement', 'ConsumerDispute', 'Finding', 'Matter', 'Order'])
 })
 
-test('the number of people in an offered order follows its lines until the item is decided', async (t) => {
-  const {deps, official, add, remove, place, decide} = await offerOrder(t)
-  const item = deps.db.selectFrom('agendaItem').select('background')
-  const background = async () =>
-    (await item.where('sourceId', 'is not', null).executeTakeFirstOrThrow()).background ?? ''
-  await add(await official('ที่สอง', 'ไกลห่าง'))
-  const placed = await place()
-  t.regex(await background(), /จำนวน 2 ราย/)
-  await deps.db
-    .updateTable('agendaItem')
-    .set({background: `${await background()}\n\nความเห็นเลขานุการ`})
-    .execute()
-  await add()
-  t.regex(await background(), /จำนวน 3 ราย.*ความเห็นเลขานุการ$/s)
-  await remove()
-  t.regex(await background(), /จำนวน 2 ราย/)
-  await decide(placed)
-  await add()
-  t.regex(await background(), /จำนวน 2 ราย/)
-})
-
 test('a draft order that is discarded leaves the secretary’s queue or the agenda', async (t) => {
   for (const isPlaced of [false, true]) {
     const {deps, hr, order, place} = await offerOrder(t)
@@ -297,16 +284,4 @@ test('a draft order that is discarded leaves the secretary’s queue or the agen
     await postAcceptedForm(t, hr, `${order}/discard`, {reason: 'ไม่ออกคำสั่ง', version: String(version)})
     t.deepEqual(await query.execute(), [{state: 'withdrawn'}])
   }
-})
-
-test('an item that the secretary has reworded keeps her text, and states the order’s latest facts below it', async (t) => {
-  const {deps, add, remove, place} = await offerOrder(t)
-  await place()
-  await deps.db.updateTable('agendaItem').set({background: 'เลื่อนให้หนึ่งราย'}).execute()
-  const item = deps.db.selectFrom('agendaItem').select('background').where('sourceId', 'is not', null)
-  const background = async () => (await item.executeTakeFirstOrThrow()).background ?? ''
-  await add()
-  t.regex(await background(), /^เลื่อนให้หนึ่งราย\n\nข้อมูลล่าสุด: [^\n]*จำนวน 2 ราย[^\n]*$/)
-  await remove()
-  t.regex(await background(), /^เลื่อนให้หนึ่งราย\n\nข้อมูลล่าสุด: [^\n]*จำนวน 1 ราย[^\n]*$/)
 })

@@ -5,6 +5,8 @@ import {
   postAcceptedForm,
   setUpMeetingForToday,
 } from '../../../support/modules/committee/meetings.ts'
+import {proceedingsRowInput, setUpUnrecordedPastMeeting} from '../../../support/modules/committee/proceedings.ts'
+import {openRenderedForm} from '../../../support/pages/long-form.ts'
 
 test('a letter to a party or a task’s assignee quotes the resolution verbatim, and gets its document number when it is sent', async (t) => {
   const {
@@ -99,4 +101,26 @@ test('a defeated motion is shown as defeated in the letter to its party, the min
     t.true(text.includes(defeated), path)
     if (papers.includes(path)) t.true(text.includes(vote) && !text.includes(': ไม่ผ่าน'), path)
   }
+})
+
+test('a draft letter follows its tasks until it is edited, and its form then shows the difference', async (t) => {
+  const {deps, secretary, items, plain, record, post} = await setUpUnrecordedPastMeeting(t)
+  await record({...plain, ...proceedingsRowInput(items[0], {outcome: 'resolved'})})
+  const assign = (what: string) => post(`${items[0]}/tasks`, {what, who: 'สมาคมพ่อค้า'})
+  await assign('สำรวจ')
+  const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const letters = `/resolutions/${id}/letters`
+  const {fields} = (await secretary.getJson(`${letters}/new?to=${encodeURIComponent('สมาคมพ่อค้า')}`)).json().form
+  await post(letters, {concerned: 'สมาคมพ่อค้า', addressee: 'นายกสมาคม', text: fields.text.value})
+  const letter = () => deps.db.selectFrom('resolutionLetter').selectAll().executeTakeFirstOrThrow()
+  const edit = async (typed = {}) =>
+    (await openRenderedForm(secretary, `${letters}/${(await letter()).id}`)).submit(typed)
+  await assign('รายงาน')
+  t.regex((await letter()).text, /สำรวจ.*รายงาน/s)
+  t.is(await edit({text: `ด้วยความเคารพ\n${(await letter()).text}`}), 'saved')
+  await assign('ประเมิน')
+  t.notRegex((await letter()).text, /ประเมิน/)
+  t.regex(await edit(), /^422/)
+  t.is(await edit({'difference:text': 'apply'}), 'saved')
+  t.regex((await letter()).text, /^ด้วยความเคารพ.*ประเมิน/s)
 })

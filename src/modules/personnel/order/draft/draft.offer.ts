@@ -35,7 +35,8 @@ export const orderAgendaProposalKind: AgendaProposalKind = {
     })
   },
   concerned: peopleInOrder,
-  isAbandoned: async (db, id) => (await rowById(db, 'personnelOrder', id))?.state === 'discarded',
+  isAbandoned: async (db, id) =>
+    ['discarded', 'cancelled'].includes((await rowById(db, 'personnelOrder', id))?.state ?? ''),
   sharesFiles: true,
 }
 

@@ -1,0 +1,52 @@
+// The texts of an agenda item that was made from another module's record. Many pages, documents and searches read an
+// item's columns, so those always hold the resolved texts, and `syncOfferedTexts` writes them when the record changes.
+import type {Deps, Tx} from '#core'
+import {defineProposedTexts, type ProposalAnswers} from '#services/proposed-texts'
+import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
+import type {AgendaItemTable} from '../tables.ts'
+import {findOfferOfItem} from './offer.store.ts'
+import {getAgendaProposalKinds, toAgendaItemTexts} from './offer.ts'
+
+const abandonedNote = 'เจ้าของเรื่องยกเลิกเรื่องนี้แล้ว'
+
+export const offeredItemTexts = defineProposedTexts({
+  name: 'committee.agenda-item',
+  table: 'agendaItem',
+  record: agendaItemSubject,
+  editedBy: 'edit',
+  isOpen: ({state, toldOn}) => state === 'waiting' && toldOn === null,
+  // The offer holds only what the record's module lets the committee see.
+  async compose({modules}, db, item): Promise<Record<string, string | null>> {
+    const kind = getAgendaProposalKinds(modules).get(item.sourceSubject ?? '')
+    const offer = kind && (await findOfferOfItem(db, item))
+    if (!offer) return {}
+    const texts = toAgendaItemTexts(offer)
+    if (!(await kind.isAbandoned?.(db, offer.subjectId))) return texts
+    return {...texts, background: [texts.background, abandonedNote].filter(Boolean).join('\n')}
+  },
+  label: (part) => `agenda.field.${part}`,
+  formPath: (item) => `${agendaItemPath(item)}/edit`,
+  touchedBy: {
+    hears: [agendaItemSubject],
+    ids: async (_, events) =>
+      events.filter(({type}) => type === 'committee.agenda-item.source-changed').map(({subjectId}) => subjectId),
+  },
+})
+
+export type ItemTexts = Pick<AgendaItemTable, 'title' | 'background' | 'proposal'>
+
+/** Returns what to write into an item that is not sent yet: its edited texts, and today's proposals for the others. */
+export const resolveItemTexts = async (tx: Tx, deps: Deps, item: AgendaItemTable) =>
+  (await offeredItemTexts.freeze(tx, deps, item, {isSigned: true})) as Partial<ItemTexts>
+
+/** Stores what the typed texts of an item are based on, and returns the texts to write. */
+export async function saveItemTexts(
+  tx: Tx,
+  deps: Deps,
+  item: AgendaItemTable,
+  {title, background, proposal}: ItemTexts,
+  answers: ProposalAnswers,
+): Promise<ItemTexts> {
+  const saved = (await offeredItemTexts.save(tx, deps, item, {title, background, proposal}, answers)) as ItemTexts
+  return offeredItemTexts.isOpen(item) ? {...saved, ...(await resolveItemTexts(tx, deps, {...item, ...saved}))} : saved
+}

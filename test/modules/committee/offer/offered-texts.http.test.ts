@@ -1,0 +1,123 @@
+import test, {type ExecutionContext} from 'ava'
+import {transact} from '#core'
+import {consoleCaller} from '../../../support/console.ts'
+import {postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/modules/committee/meetings.ts'
+import {extractIdFromPathEnd as idOf} from '../../../support/modules/committee/proceedings.ts'
+import {insertTestAgreement} from '../../../support/modules/performance/agreement-rows.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {openRenderedForm} from '../../../support/pages/long-form.ts'
+import {createTestPerson} from '../../../support/people.ts'
+import {listTodayRows} from '../../../support/services/tasks.ts'
+
+async function committee(t: ExecutionContext) {
+  const office = await setUpCommitteeWithMembers(t)
+  const {deps, unitId, committeeId, secretary} = office
+  const hr = secretary.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
+  const post = (path: string, fields = {}) => postAcceptedForm(t, secretary, path, fields)
+  const plan = (heldOn: string) => post('/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ห้อง 1'})
+  const meeting = await plan('25/1/2570')
+  const latest = deps.db.selectFrom('agendaItem').selectAll().orderBy('id', 'desc')
+  return {
+    ...office,
+    ...{hr, post, plan, meeting},
+    row: () => latest.executeTakeFirstOrThrow(),
+    async place(subject: string, ids: string) {
+      await postAcceptedForm(t, hr, '/meetings/offers', {subject, ids, committeeId})
+      const [offer] = (await secretary.getJson('/meetings/offers')).json().items
+      await (await openRenderedForm(secretary, offer.place)).submit()
+      return `${meeting}/items/${(await latest.executeTakeFirstOrThrow()).id}`
+    },
+    send: () => post(`${meeting}/notice`, {letter: 'มห 1', sentOn: '5/1/2570', version: '1'}),
+    findTask: async (client = secretary) =>
+      (await listTodayRows(client)).find(({href}) => href.startsWith('/changed-sources/'))?.href,
+  }
+}
+
+/** A draft order about one person is on a draft agenda. */
+async function placedOrder(t: ExecutionContext) {
+  const office = await committee(t)
+  const {deps, unitId, hr, secretary, row} = office
+  const head = {kind: 'salary', subject: 'เลื่อนพิเศษ', effectiveOn: '1/4/2570', cites: '', delegationCited: 'yes'}
+  const order = await postAcceptedForm(t, hr, '/personnel/orders', head)
+  async function add(firstName: string) {
+    const officialId = await insertTestOfficial(deps, unitId, {firstName})
+    await postAcceptedForm(t, hr, `${order}/lines`, {officialId, toSalary: '30,000', unusualConfirmed: 'yes'})
+  }
+  await add('หนึ่ง')
+  const item = await office.place('Order', idOf(order))
+  return {
+    ...office,
+    ...{order, item, add},
+    background: async () => (await row()).background ?? '',
+    edit: async (typed = {}) => (await openRenderedForm(secretary, `${item}/edit`)).submit(typed),
+  }
+}
+
+test('an item on a draft agenda follows its order, also after its form was saved or by an earlier release', async (t) => {
+  const {deps, secretary, add, background, edit, row, findTask} = await placedOrder(t)
+  t.is(await edit({title: 'เลื่อนเงินเดือน'}), 'saved')
+  await add('สอง')
+  t.regex(await background(), /จำนวน 2 ราย/)
+  await deps.db.deleteFrom('textBasis').execute()
+  await add('สาม')
+  t.regex(await background(), /จำนวน 3 ราย/)
+  t.regex((await secretary.get(`/meetings/${(await row()).meetingId}/print`)).text, /เลื่อนเงินเดือน.*จำนวน 3 ราย/s)
+  t.is(await findTask(), undefined)
+})
+
+test('the notice’s form first shows how the order differs from a reworded item', async (t) => {
+  const {secretary, meeting, item, add, background, edit} = await placedOrder(t)
+  await edit({background: `${await background()}\nความเห็นเลขานุการ`})
+  await add('สอง')
+  t.regex(await background(), /จำนวน 1 ราย/)
+  t.is((await secretary.get(`${meeting}/notice`)).location, `${item}/edit`)
+  t.is(await edit({'difference:background': 'apply'}), 'saved')
+  t.regex(await background(), /^[^\n]*จำนวน 2 ราย[^\n]*\nความเห็นเลขานุการ$/)
+  t.is((await secretary.get(`${meeting}/notice`)).status, 200)
+})
+
+test('a sent item stays until its secretary takes the order’s change, of which the members are then told', async (t) => {
+  const {deps, secretary, members, add, background, edit, send, findTask} = await placedOrder(t)
+  await send()
+  await add('สอง')
+  t.regex(await background(), /จำนวน 1 ราย/)
+  const task = String(await findTask())
+  t.regex((await secretary.get(task)).text, /จำนวน 2 ราย/)
+  t.is((await members[0]?.client.get(task))?.status, 404)
+  t.regex(await edit(), /^422/)
+  t.is(await edit({'difference:background': 'take'}), 'saved')
+  t.regex(await background(), /จำนวน 2 ราย/)
+  t.deepEqual(await deps.db.selectFrom('agendaChange').select('kind').execute(), [{kind: 'reworded'}])
+  t.is(await findTask(), undefined)
+})
+
+test('the secretary is told when a discarded order leaves an agenda that was sent', async (t) => {
+  const {deps, hr, order, secretary, row, send, findTask} = await placedOrder(t)
+  await send()
+  const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+  await postAcceptedForm(t, hr, `${order}/discard`, {reason: 'ไม่ออกคำสั่ง', version: String(version)})
+  t.is((await row()).state, 'withdrawn')
+  t.regex((await secretary.get(String(await findTask()))).text, /เจ้าของเรื่องยกเลิกเรื่องนี้แล้ว/)
+})
+
+test('an item that is carried over catches up with what changed in its order meanwhile', async (t) => {
+  const {secretary, meeting, add, background, plan, send, row} = await placedOrder(t)
+  await send()
+  await (await openRenderedForm(secretary, `${meeting}/cancellation`)).submit({reason: 'งด'})
+  await add('สอง')
+  const next = await plan('25/2/2570')
+  t.is((await row()).meetingId, idOf(next))
+  t.regex(await background(), /จำนวน 2 ราย/)
+})
+
+test('a cancelled agreement leaves the agenda', async (t) => {
+  const {deps, unitId, place, row} = await committee(t)
+  const id = await insertTestAgreement(deps, unitId, {state: 'draft'})
+  await place('Agreement', id)
+  t.is((await row()).state, 'waiting')
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await tx.db.updateTable('agreement').set({state: 'cancelled'}).where('id', '=', id).execute()
+    tx.record({type: 'performance.agreement.cancelled', subject: 'Agreement', subjectId: id})
+  })
+  t.is((await row()).state, 'withdrawn')
+})
