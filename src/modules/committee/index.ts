@@ -8,6 +8,7 @@ import {agendaItemSubject, renderEnclosuresJobName} from './agenda/agenda-item.t
 import {enclosureDownloadName} from './agenda/download-name.ts'
 import {scheduleEnclosureRendering} from './agenda/enclosure.ts'
 import {libreOfficeCheck} from './agenda/enclosure-check.ts'
+import {itemCopyDateOrder} from './agenda/item-copy.invariants.ts'
 import {privateNoteRecord} from './agenda/item-note.store.ts'
 import {recusalListener} from './agenda/recusal.listener.ts'
 import {repairLegacyAgendaAttachments, syncAgendaAttachments} from './agenda/upgrade-papers.ts'
@@ -16,6 +17,7 @@ import {assignmentRecords} from './assignment/assignment.store.ts'
 import {assignmentsPath, oversightLetterSubject, resolutionTaskSubject} from './assignment/assignment.ts'
 import {committeeCalendarEntries} from './calendar.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
+import {committeeSeatOrder} from './committee/committee.invariants.ts'
 import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, memberAccessSyncJobName} from './committee/committee.ts'
@@ -28,6 +30,7 @@ import {buildMembersImport} from './from-paper/member-import.actions.ts'
 import {buildResolutionsImport} from './from-paper/resolution-import.actions.ts'
 import {archiveChangedAgenda} from './meeting/agenda-archive.ts'
 import {loadMeetingBriefing} from './meeting/briefing.ts'
+import {meetingDateOrder} from './meeting/meeting.invariants.ts'
 import {meetingRuleSubject} from './meeting/meeting.rule-subject.ts'
 import {meetings} from './meeting/meeting.store.ts'
 import {meetingSubject, meetingsPath} from './meeting/meeting.ts'
@@ -35,20 +38,25 @@ import {archiveSentMinutes} from './minutes/archive-sent.ts'
 import {minutesEntity} from './minutes/minutes.store.ts'
 import {minutesSubject} from './minutes/minutes.ts'
 import {refreshSentMinutes} from './minutes/redraw.ts'
+import {offeredItemTexts} from './offer/offer.texts.ts'
 import {createPartyListener, syncAllOfferedParties} from './offer/party-sync.ts'
 import {memberProposalRecord} from './offer/proposal.store.ts'
 import {handleOrderSecrecyEvents} from './offer/secret-order.ts'
+import {oversightDateOrder} from './oversight/oversight.invariants.ts'
 import {oversightRecords, visitRemarkRecord} from './oversight/oversight.store.ts'
 import {oversightPath} from './oversight/oversight.ts'
 import {renderPendingEnclosures, renumberMeetingPackPages} from './pack/pack.jobs.ts'
 import {schedulePackNumbering} from './pack/pack.listener.ts'
 import {packPageNumberingJobName} from './pack/pack.ts'
 import {panels} from './panels.ts'
+import {questionDateOrder} from './question/question.invariants.ts'
 import {listResolutionsForOrder} from './register/citation.ts'
 import {resolutionsPath} from './register/register.ts'
+import {resolutionDateOrder} from './resolution/resolution.invariants.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {resolutions} from './resolution/resolution.store.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
+import {createDraftLetterListener, resolutionLetterTexts} from './resolution/resolution-letter.texts.ts'
 import {taskSources} from './task-sources.ts'
 import {loadCommitteeAccessLists} from './ties.ts'
 
@@ -102,6 +110,15 @@ export const committee: Module = {
     ...oversightRecords,
     ...assignmentRecords,
   },
+  invariants: [
+    committeeSeatOrder,
+    meetingDateOrder,
+    resolutionDateOrder,
+    oversightDateOrder,
+    itemCopyDateOrder,
+    questionDateOrder,
+  ],
+  proposedTexts: {hears: [agendaItemSubject], read: async () => [offeredItemTexts, resolutionLetterTexts]},
   documents,
   lateActs: {'resolution-taken': {label: 'event.committee.resolution.taken', subject: resolutionSubject}},
   imports: {
@@ -134,6 +151,7 @@ export const committee: Module = {
     seatAccessListener,
     createPartyListener(deps),
     recusalListener,
+    createDraftLetterListener(deps),
     {hears: ['Order'], listen: handleOrderSecrecyEvents},
   ],
   dispatches: {

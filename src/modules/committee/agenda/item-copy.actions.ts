@@ -1,12 +1,12 @@
 import type {Tx} from '#core'
 import {conflict, invalid, newId, type Problem, pluckIds} from '#lib'
-import {buildFieldError} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate, type Seat} from '../meeting/seat.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {lockEditableAgendaItem, lockMeetingAgenda} from './agenda-item.actions.ts'
 import type {PaperCopyCorrectionInput, PaperCopyHandoutInput, PaperCopyReturnInput} from './agenda-item.fields.ts'
 import {agendaItems} from './agenda-item.store.ts'
+import {itemCopyDateOrder} from './item-copy.invariants.ts'
 import {insertItemCopies, itemCopies, listItemCopies, markItemCopiesReturned} from './item-copy.store.ts'
 import {isCopyUnreturned, listMembersEligibleForSecretCopy} from './item-copy.ts'
 import {listItemRecusals} from './recusal.store.ts'
@@ -33,7 +33,7 @@ export async function issueItemCopies(
   const problems: Problem[] = []
   if (members.length < input.memberIds.length)
     problems.push({field: 'memberIds', message: {key: 'agenda.copy.notToHim'}})
-  if (input.givenOn > tx.today) problems.push({field: 'givenOn', message: {key: 'agenda.copy.ahead'}})
+  problems.push(...itemCopyDateOrder.listProblems(tx.today, {copies: [input]}))
   if (problems.length > 0) throw invalid(problems)
   await registerPaperCopies(tx, item, members, input.givenOn)
 }
@@ -99,9 +99,8 @@ export async function recordItemCopyReturns(
   )
   const problems: Problem[] = []
   if (returned.length < input.copyIds.length) problems.push({field: 'copyIds', message: {key: 'agenda.copy.notOut'}})
-  if (input.returnedOn > tx.today) problems.push({field: 'returnedOn', message: {key: 'agenda.copy.ahead'}})
-  else if (returned.some(({givenOn}) => givenOn > input.returnedOn))
-    problems.push({field: 'returnedOn', message: {key: 'agenda.copy.beforeGiven'}})
+  const copies = returned.map((copy) => ({...copy, returnedOn: input.returnedOn}))
+  problems.push(...itemCopyDateOrder.listProblems(tx.today, {copies}, {copies: returned}).slice(0, 1))
   if (problems.length > 0) throw invalid(problems)
   await markItemCopiesReturned(tx.db, pluckIds(returned), input.returnedOn)
   agendaItems.tell(tx, item, 'copies-returned', {
@@ -120,9 +119,5 @@ export async function correctItemCopy(tx: Tx, {id, itemId, meetingId}: ItemCopyT
   const copy = await itemCopies.locked(tx, id, null, {itemId})
   const named = {copies: [`${copy.number} ${copy.memberName}`]}
   if (input.remove) return itemCopies.remove(tx, copy, 'copy-removed', {unitId, reason, before: named})
-  const problems = givenOn > tx.today ? [buildFieldError('givenOn', 'agenda.copy.ahead')] : []
-  if (returnedOn && returnedOn > tx.today) problems.push(buildFieldError('returnedOn', 'agenda.copy.ahead'))
-  else if (returnedOn && returnedOn < givenOn) problems.push(buildFieldError('returnedOn', 'agenda.copy.beforeGiven'))
-  if (problems.length > 0) throw invalid(problems)
   await itemCopies.change(tx, copy, {givenOn, returnedOn}, 'copy-corrected', {unitId, reason, after: named})
 }

@@ -44,3 +44,8 @@ export const listUnreturnedCopies = (db: Reader, ability: Ability, meetingId: st
     .execute()
 
 export type UnreturnedCopy = Awaited<ReturnType<typeof listUnreturnedCopies>>[number]
+
+export async function loadCopiesOfItems(db: Reader, itemIds: string[]) {
+  const rows = await db.selectFrom('itemCopy').selectAll().where('itemId', 'in', itemIds).execute()
+  return [...Map.groupBy(rows, ({itemId}) => itemId)].map(([id, copies]) => ({id, copies}))
+}

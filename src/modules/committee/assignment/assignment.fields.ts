@@ -1,7 +1,6 @@
 import type {Problem} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {mistakenlyAttachedScansField} from '#services/signatures'
-import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
@@ -23,12 +22,6 @@ export const taskAnswerFields = {
   ...answerFileFields,
 }
 export type TaskAnswer = VersionedInput<typeof taskAnswerFields>
-
-export function validateTaskAnswer({state, doneOn}: Partial<TaskAnswer>, heldOn: Day, today: Day): Problem[] {
-  if (!doneOn || state !== 'done') return []
-  if (doneOn > today) return [buildFieldError('doneOn', 'resolutions.problem.notYet')]
-  return doneOn < heldOn ? [buildFieldError('doneOn', 'assignment.problem.beforeMeeting', {day: heldOn})] : []
-}
 
 export const letterAnswerFields = {
   answer: field.textarea(20_000, {label: 'oversight.field.answer', rows: 8}),

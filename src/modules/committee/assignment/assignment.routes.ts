@@ -1,5 +1,6 @@
 // The pages and forms for a task that a committee assigned or a letter that it sent. They are used by the person who
 // must answer, and by the committee.
+
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {findAccountActor} from '#services/accounts'
@@ -16,10 +17,11 @@ import {addArchivedLetterDetails} from '../oversight/letter-document.ts'
 import {canReadLetterAnswers} from '../oversight/oversight.store.ts'
 import {projectSubject} from '../oversight/oversight.ts'
 import {findVisibleResolutionTask} from '../register/register.store.ts'
+import {resolutionDateOrder} from '../resolution/resolution.invariants.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import {answerAssignedLetter, answerResolutionTask} from './assignment.actions.ts'
-import {letterAnswerFields, taskAnswerFields, validateTaskAnswer} from './assignment.fields.ts'
+import {letterAnswerFields, taskAnswerFields} from './assignment.fields.ts'
 import {
   type AssignedLetterPageData,
   type AssignedTaskPageData,
@@ -200,7 +202,12 @@ function answerRoutes(router: Routes, deps: Deps): void {
     values: ({doneOn, outcome}) => ({doneOn, outcome, state: doneOn ? 'done' : outcome && 'underway'}),
     version: (task) => task.version,
     page: ({id, what}) => ({lead: truncateToOneLine(what, 400), back: assignedTaskPath(id)}),
-    check: (input, {heldOn}) => validateTaskAnswer(input, heldOn, deps.clock.today()),
+    check: ({state, doneOn}, task) =>
+      resolutionDateOrder.listProblems(
+        deps.clock.today(),
+        {resolvedOn: task.heldOn, tasks: state === 'done' ? [{doneOn}] : []},
+        {resolvedOn: task.heldOn, tasks: [{doneOn: task.doneOn}]},
+      ),
     run: (tx, {id}, input, {version}) => answerResolutionTask(tx, deps, id, {...input, version}),
     redirect: (_, {id}) => assignedTaskPath(id),
   })

@@ -1,6 +1,6 @@
 // The fields of a committee's forms, and the changes that they make.
 import {assertVersionUnchanged, type Tx} from '#core'
-import {conflict, invalidField} from '#lib'
+import {conflict} from '#lib'
 import {field, type Input, type VersionedInput} from '#web'
 import {requiredChoice} from '#web/fields'
 import type {CommitteeTable} from '../tables.ts'
@@ -70,9 +70,6 @@ export async function changeCommittee(tx: Tx, id: string, {version, ...changes}:
 export async function closeCommittee(tx: Tx, id: string, {closedOn, reason, version}: CommitteeClosure): Promise<void> {
   const row = await lockEditableCommittee(tx, id)
   assertVersionUnchanged(row, version)
-  if (closedOn > tx.today) throw invalidField('closedOn', 'committee.problem.notYet')
-  if (row.establishedOn !== null && closedOn < row.establishedOn)
-    throw invalidField('closedOn', 'committee.problem.endsBeforeItBegins')
   await committees.change(tx, row, {closedOn, closedReason: reason}, 'closed', {reason})
   await syncCommitteeAccess(tx, {...row, closedOn})
 }

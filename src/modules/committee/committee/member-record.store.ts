@@ -132,16 +132,6 @@ export async function findAgencyHeadId(db: Reader, agency: string): Promise<stri
   return row?.id ?? null
 }
 
-/** The first meeting at which the holder of a seat is recorded as present. */
-export const findFirstAttendedMeeting = (db: Reader, memberId: string) =>
-  db
-    .selectFrom('attendance')
-    .innerJoin('meeting', 'meeting.id', 'attendance.meetingId')
-    .select(['meeting.number', 'meeting.year'])
-    .where('attendance.memberId', '=', memberId)
-    .orderBy('meeting.heldOn')
-    .executeTakeFirst()
-
 export const deleteMemberReplies = (db: Writer, memberId: string) =>
   db.deleteFrom('meetingReply').where('memberId', '=', memberId).execute()
 

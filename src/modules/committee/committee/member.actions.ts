@@ -1,26 +1,22 @@
 // Gives people a seat, renews their terms and ends their membership.
 
 import {assertVersionUnchanged, type Reader, type ReasonOnlyInput, type Translate, type Tx} from '#core'
-import {conflict, invalidField, notFound, Refusal} from '#lib'
+import {conflict, invalid, invalidField, notFound, orNotFound} from '#lib'
 import {findPermittedPosition} from '#modules/personnel'
 import {findOpenAccountId, invalidateAbility} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import type {LabelledDerivedValue} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {lockEditableCommittee} from './committee.actions.ts'
+import {committeeSeatOrder} from './committee.invariants.ts'
 import {committeeRequirementsOn} from './committee-kind.ts'
+import {loadCommitteesWithSeats} from './committee-seats.store.ts'
 import type {MemberChange, MembershipEndInput, NewMember, TermRenewal} from './member.fields.ts'
 import {listCommitteeSeats} from './member.store.ts'
-import {deriveSeatAppointmentType, findExOfficioOffice, isSeatOccupiedOn, type SeatAppointmentType} from './member.ts'
+import {deriveSeatAppointmentType, findExOfficioOffice, isSameSeatHolder, type SeatAppointmentType} from './member.ts'
 import {syncCommitteeAccess} from './member-access.actions.ts'
-import {
-  committeeMembers,
-  deleteMemberReplies,
-  findFirstAttendedMeeting,
-  findSeatCandidate,
-  setSeatRecusalPerson,
-} from './member-record.store.ts'
-import {calculateTermEndDate} from './seat-status.ts'
+import {committeeMembers, deleteMemberReplies, findSeatCandidate, setSeatRecusalPerson} from './member-record.store.ts'
+import {calculateTermEndDate, endSucceededSeats, type SeatTerm} from './seat-status.ts'
 
 type SeatHolder = Pick<CommitteeMemberTable, 'officialId' | 'positionId' | 'office' | 'name' | 'post' | 'accountId'> & {
   ministry: string | null
@@ -76,10 +72,19 @@ const toDetailColumns = ({fields, otherCommittees, localExecutive}: Partial<NewM
   localExecutive: localExecutive ? Number(localExecutive === 'yes') : null,
 })
 
-const isSameHolder = (seat: CommitteeMemberTable, who: SeatHolder): boolean =>
-  seat.officialId === who.officialId &&
-  seat.positionId === who.positionId &&
-  (seat.officialId !== null || seat.positionId !== null || seat.name === who.name)
+type NewSeat = Omit<SeatTerm, 'id' | 'endedOn'> & Pick<CommitteeMemberTable, 'positionId'>
+
+/**
+ * Checks an appointment before it is written, so that a form or a sheet with several members shows the error in its row.
+ * @throws Refusal invalid, at `holderField` if the person is already a member
+ */
+async function assertSeatFits(tx: Tx, committeeId: string, seat: NewSeat, holderField: string): Promise<void> {
+  const before = orNotFound((await loadCommitteesWithSeats(tx.db, [committeeId]))[0])
+  const seats = endSucceededSeats([...before.seats, {...seat, id: '', endedOn: null}])
+  const problems = committeeSeatOrder.listProblems(tx.today, {...before, seats}, before)
+  if (problems.length > 0)
+    throw invalid(problems.map((each) => (each.field === 'name' ? {...each, field: holderField} : each)))
+}
 
 /**
  * Appoints someone to a seat from a date. Without an end date, a successor serves the rest of the predecessor's term,
@@ -98,14 +103,6 @@ export async function appointCommitteeMember(
   const seats = await listCommitteeSeats(tx.db, [id])
   const before = seats.find((seat) => seat.id === input.replacesId && seat.capacity === seating.capacity)
   if (input.replacesId !== null && !before) throw invalidField('replacesId', 'form.choiceUnknown')
-  if (before && fromDay <= before.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
-  const sitting = seats.filter(
-    (seat) => seat.id !== before?.id && (isSeatOccupiedOn(seat, fromDay) || seat.fromDay > fromDay),
-  )
-  const field = {official: 'officialId', post: 'positionId', person: 'name'}[seating.way]
-  if (sitting.some((seat) => isSameHolder(seat, who))) throw invalidField(field, 'committee.problem.memberAlready')
-  if (seating.capacity === 'chair' && sitting.some(({capacity}) => capacity === 'chair'))
-    throw invalidField('replacesId', 'committee.problem.chairTaken')
   const {ministry, ...known} = who
   const row = {
     committeeId: id,
@@ -118,6 +115,7 @@ export async function appointCommitteeMember(
     fromDay,
     toDay: input.toDay ?? defaultTermEnd(committee, seating, before, fromDay),
   }
+  await assertSeatFits(tx, id, row, {official: 'officialId', post: 'positionId', person: 'name'}[seating.way])
   if (before) await endPredecessor(tx, await committeeMembers.locked(tx, before.id, null), fromDay)
   await committeeMembers.add(tx, row, 'named', {
     unitId: committee.unitId,
@@ -179,7 +177,9 @@ async function correctOtherTerms(
 ): Promise<void> {
   const terms = (await listCommitteeSeats(tx.db, [seat.committeeId])).filter(
     (each) =>
-      deriveSeatAppointmentType(each).way === 'person' && each.accountId === seat.accountId && isSameHolder(each, seat),
+      deriveSeatAppointmentType(each).way === 'person' &&
+      each.accountId === seat.accountId &&
+      isSameSeatHolder(each, seat),
   )
   const findEarlierTerm = ({replacesId}: CommitteeMemberTable) => terms.find(({id}) => id === replacesId)
   const findLaterTerm = ({id}: CommitteeMemberTable) => terms.find(({replacesId}) => replacesId === id)
@@ -237,11 +237,11 @@ export async function renewMember(tx: Tx, id: string, seatId: string, input: Ter
   const seat = await lockSeat(tx, id, seatId, input.version)
   if (seat.endedOn !== null) throw conflict('committee.problem.endedAlready')
   const {fromDay, letter} = input
-  if (fromDay <= seat.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
   const {termYears} = committeeRequirementsOn(committee.kind, fromDay)
   const toDay = input.toDay ?? (termYears === null ? null : calculateTermEndDate(fromDay, termYears))
-  await endPredecessor(tx, seat, fromDay)
   const row = {...seat, grantId: null, replacesId: seat.id, letter, fromDay, toDay}
+  await assertSeatFits(tx, id, row, 'fromDay')
+  await endPredecessor(tx, seat, fromDay)
   await committeeMembers.add(tx, row, 'renewed', {unitId: committee.unitId})
   await syncCommitteeAccess(tx, committee)
 }
@@ -281,8 +281,6 @@ export const memberWithdrawal = committeeMembers.withdrawal({
   parent: lockEditableCommittee,
   guard: (_, seat) => requireNotWithdrawn(seat),
   async apply(tx, seat, {reason}: ReasonOnlyInput, {parent: committee}) {
-    const meeting = await findFirstAttendedMeeting(tx.db, seat.id)
-    if (meeting) throw new Refusal('conflict', {key: 'committee.problem.attended', values: meeting})
     const seats = await listCommitteeSeats(tx.db, [committee.id])
     const predecessor = seats.find((each) => each.id === seat.replacesId)
     const successor = seats.find(({replacesId}) => replacesId === seat.id)
@@ -312,16 +310,9 @@ export const membershipEndWithdrawal = committeeMembers.withdrawal({
   parent: lockEditableCommittee,
   guard: (_, seat) => requireNotWithdrawn(seat),
   async apply(tx, seat, {reason}: ReasonOnlyInput, {parent: committee}) {
-    const {endedOn} = seat
-    if (endedOn === null) throw conflict('committee.problem.notEnded')
-    const later = (await listCommitteeSeats(tx.db, [committee.id])).filter(
-      (other) => other.endedOn === null || other.endedOn > endedOn,
-    )
-    const isInTheWay = (other: CommitteeMemberTable) =>
-      other.replacesId === seat.id ||
-      isSameHolder(other, seat) ||
-      (seat.capacity === 'chair' && other.capacity === 'chair')
-    if (later.some(isInTheWay)) throw conflict('committee.problem.filledSince')
+    if (seat.endedOn === null) throw conflict('committee.problem.notEnded')
+    if ((await listCommitteeSeats(tx.db, [committee.id])).some(({replacesId}) => replacesId === seat.id))
+      throw conflict('committee.problem.filledSince')
     const payload = {unitId: committee.unitId, after: {member: seat.name}, reason}
     await committeeMembers.change(tx, seat, {endedOn: null, endedReason: null}, 'resumed', payload)
     await syncCommitteeAccess(tx, committee)

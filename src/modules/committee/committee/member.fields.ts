@@ -1,8 +1,7 @@
 // The fields of a committee member's forms. They depend on how the seat is filled, on its capacity and on the type of
 // committee.
-import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {buildFieldError, multipleChoiceSchema} from '#web/fields'
+import {multipleChoiceSchema} from '#web/fields'
 import {committeeLetterField, committeeReasonField} from './committee.actions.ts'
 import type {CommitteeRequirements} from './committee-kind.ts'
 import type {SeatAppointmentType} from './member.ts'
@@ -52,9 +51,6 @@ export function adaptMemberDetailFields({way, capacity}: SeatAppointmentType, {e
 
 const toDay = field.date({label: 'committee.toDay', help: 'committee.toDayHelp', optional: true})
 export const termFields = {letter: committeeLetterField, fromDay: field.date({label: 'committee.fromDay'}), toDay}
-
-export const validateMemberTerm = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}) =>
-  fromDay && toDay && toDay < fromDay ? [buildFieldError('toDay', 'committee.problem.endsBeforeItBegins')] : []
 
 export const newMemberFields = {
   officialId: asRemovableField(field.reference({label: 'committee.officialId'})),

@@ -35,7 +35,6 @@ import {
   membershipEndFields,
   newMemberFields,
   termRenewalFields,
-  validateMemberTerm,
 } from './member.fields.ts'
 import {listCommitteeSeats} from './member.store.ts'
 import {
@@ -44,6 +43,7 @@ import {
   memberSources,
   parseSeatAppointmentType,
   type SeatAppointmentType,
+  validateMemberTerm,
 } from './member.ts'
 import {
   findMemberUsername,

@@ -1,6 +1,7 @@
 // Definitions for a seat on a committee: the member's role (called capacity), such as chair or expert, and the period
 // of membership.
 
+import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
 import type {CommitteeRequirements} from './committee-kind.ts'
@@ -49,6 +50,17 @@ export const isSeatOccupiedOn = (
   {fromDay, endedOn}: Pick<CommitteeMemberTable, 'fromDay' | 'endedOn'>,
   day: Day,
 ): boolean => fromDay <= day && (endedOn === null || endedOn > day)
+
+type SeatHolderKey = Pick<CommitteeMemberTable, 'officialId' | 'positionId' | 'name'>
+
+export const isSameSeatHolder = (one: SeatHolderKey, other: SeatHolderKey): boolean =>
+  one.officialId === other.officialId &&
+  one.positionId === other.positionId &&
+  (one.officialId !== null || one.positionId !== null || one.name === other.name)
+
+/** The part of `committeeSeatOrder` that forms can check on their own input. */
+export const validateMemberTerm = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}): Problem[] =>
+  fromDay && toDay && toDay < fromDay ? [{field: 'toDay', message: {key: 'committee.problem.endsBeforeItBegins'}}] : []
 
 const capacityRank = (capacity: string): number => capacities.indexOf(capacity as Capacity)
 

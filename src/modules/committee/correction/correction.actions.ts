@@ -12,7 +12,6 @@ import {invitationTemplate} from '../meeting/invitation.paper.ts'
 import {findMeetingByNumber, type MeetingRow, meetings} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper, wasRecordedLiveAtMeeting} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
-import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
@@ -57,12 +56,7 @@ export const meetingRecordCorrection = meetings.correction({
     const typed = (hour: string, at: string) =>
       bangkokDateTime(at) === bangkokDateTime(bangkokInstant(row.heldOn, hour)) ? at : bangkokInstant(row.heldOn, hour)
     const is = {from: typed(opened, was.from), to: typed(ended, was.to)}
-    const seats = await listSeatsOnDate(
-      tx.db,
-      row.committeeId,
-      row.heldOn,
-      room.stays.map(({memberId}) => memberId),
-    )
+    const {seats} = room
     const presiderId = input.presiderId ?? row.presiderId
     const isOtherPresider = presiderId !== row.presiderId
     if (isOtherPresider && !seats.some((seat) => seat.id === presiderId && seat.counts && came.includes(seat.id)))

@@ -12,7 +12,7 @@ import {
 import {carryOverNotesAndQuestions} from '../agenda/carry-over.ts'
 import {moveItemCopies} from '../agenda/item-copy.store.ts'
 import {copyRecusals} from '../agenda/recusal-detection.ts'
-import {loadCommitteeRef, meetingById, meetings} from '../meeting/meeting.store.ts'
+import {meetingById, meetings} from '../meeting/meeting.store.ts'
 import {reissueMeetingNotice} from '../meeting/notice.actions.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {minutesEntity, visibleMinutes} from '../minutes/minutes.store.ts'
@@ -102,9 +102,6 @@ async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
   // reopened only if the earlier meeting is still recorded as having lacked a quorum.
   if (row.recallOf && (await meetingById(db, row.recallOf))?.state !== 'failed')
     throw conflict('correction.problem.nothingToRepeat')
-  const {closedOn} = await loadCommitteeRef(db, row.committeeId)
-  if (closedOn !== null && closedOn <= row.heldOn)
-    throw buildConflictRefusal('meeting.problem.committeeClosed', {day: closedOn})
 }
 
 /**

@@ -1,14 +1,16 @@
 // Records a meeting that was held before it was entered in Mukda. Its minutes stay on paper, and its resolutions are
 // copied from them.
+
 import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
 import {recordSignature, type ScannedPaper, type SignatureHandler, withdrawPaperEntries} from '#services/signatures'
-import {arabicDigits, type Day} from '#thai'
+import {arabicDigits} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {syncPaperMinutesConfirmations} from '../agenda/confirmation-item.ts'
 import {buildChairSigningPolicy} from '../committee/chair.ts'
+import {listMeetingDateProblems, listNewMeetingDateProblems} from '../meeting/meeting.invariants.ts'
 import {
   deleteMeetingReplies,
   findMeetingByNumber,
@@ -28,14 +30,8 @@ import {
 } from './past-meeting.store.ts'
 import {addResolutionFromPaper, removeResolutionFromPaper} from './past-resolution.actions.ts'
 
-function validateMeetingDate({establishedOn, closedOn}: CommitteeTable, day: Day, today: Day): Problem[] {
-  if (day > today) return [buildFieldError('doneOn', 'pastMeeting.problem.notYet')]
-  if (establishedOn !== null && day < establishedOn)
-    return [buildFieldError('doneOn', 'pastMeeting.problem.beforeCommittee', {day: establishedOn})]
-  return closedOn !== null && closedOn <= day
-    ? [buildFieldError('doneOn', 'meeting.problem.committeeClosed', {day: closedOn})]
-    : []
-}
+/** The forms of a meeting from paper call its date `doneOn`. */
+const atPaperDate = (problems: readonly Problem[]): Problem[] => problems.map((each) => ({...each, field: 'doneOn'}))
 
 type PastMeeting = Omit<ScannedPaper, 'paperNumber'> &
   Pick<MeetingTable, 'number' | 'startsAt' | 'place'> & {secret: boolean}
@@ -49,7 +45,7 @@ export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTab
   const {id: committeeId, unitId} = committee
   const {number, doneOn: heldOn, startsAt, place} = input
   const year = meetingYearOf(heldOn)
-  const problems = validateMeetingDate(committee, heldOn, tx.today)
+  const problems = atPaperDate(listNewMeetingDateProblems(tx.today, committee, {state: 'ended', heldOn}))
   if (await findMeetingByNumber(tx.db, committeeId, year, number))
     problems.push(buildFieldError('number', 'meeting.problem.numberTaken', {number, year}))
   if (problems.length > 0) throw invalid(problems)
@@ -144,8 +140,8 @@ export const meetingOnPaperHandler: SignatureHandler = {
   },
   async correct(tx, {subjectId: id}, {doneOn: heldOn, paperNumber}) {
     const row = await lockPastMeeting(tx, id, null)
-    const committee = (await lockCommitteeRow(tx.db, row.committeeId)) as CommitteeTable
-    const problems = validateMeetingDate(committee, heldOn, tx.today)
+    await lockCommitteeRow(tx.db, row.committeeId)
+    const problems = atPaperDate(await listMeetingDateProblems(tx, id, {heldOn}))
     const year = meetingYearOf(heldOn)
     const number = parseMeetingNumber(paperNumber, year)
     const other = await findMeetingByNumber(tx.db, row.committeeId, year, number)

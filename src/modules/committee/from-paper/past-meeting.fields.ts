@@ -1,9 +1,11 @@
 // The fields with which a past meeting and its resolutions are copied from the minutes.
+
 import {z} from 'zod'
 import {commonPaperRecordFields} from '#services/signatures'
 import {type Day, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
+import {resolutionDateOrder} from '../resolution/resolution.invariants.ts'
 
 export const pastResolutionTextFields = {
   title: field.text(240, {label: 'pastMeeting.field.title'}),
@@ -65,9 +67,9 @@ type FollowUp = {who?: string | null | undefined; dueOn?: Day | null | undefined
  */
 export const validatePastResolutionTask = ({who, dueOn}: FollowUp, heldOn: Day | undefined, suffix = '') => [
   ...(dueOn && who === null ? [buildFieldError(`who${suffix}`, 'pastMeeting.problem.whose')] : []),
-  ...(dueOn && heldOn && dueOn < heldOn
-    ? [buildFieldError(`dueOn${suffix}`, 'resolution.problem.dueBefore', {day: heldOn})]
-    : []),
+  ...(heldOn ? resolutionDateOrder.listProblems(heldOn, {resolvedOn: heldOn, tasks: [{dueOn}]}) : []).map(
+    (problem) => ({...problem, field: `dueOn${suffix}`}),
+  ),
 ]
 
 export const validatePastResolutions = ({resolutions = [], doneOn}: Partial<PastMeetingInput>) =>

@@ -84,10 +84,9 @@ async function recordPostponementNumber(
   const row = await meetings.lockForUpdate(tx, id, 'edit', null)
   const law = committeeRequirementsOn(orNotFound(await meetingById(tx.db, id)).committeeKind, row.heldOn)
   const last = calculateMeetingNoticeDeadline(row.heldOn, law)
-  if (signedOn > row.heldOn) throw invalidField('signedOn', 'meeting.problem.sentAfter')
   // A letter signed after the legal deadline is rejected unless a reason for urgency is recorded. Once the meeting has
   // begun, that reason can no longer be added, so the late letter is accepted and the compliance rules report it.
-  if (row.state === 'called' && signedOn > last && row.urgentReason === null)
+  if (row.state === 'called' && signedOn > last && signedOn <= row.heldOn && row.urgentReason === null)
     throw invalidField('signedOn', 'meeting.problem.signedLate', {last})
   await meetings.change(tx, row, {noticeLetter: letter, noticeSentOn: signedOn})
   await archiveIssuedDocument(tx, deps, invitationTemplate, id, {on: signedOn, isSamePaper: true})

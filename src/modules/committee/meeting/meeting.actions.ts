@@ -5,6 +5,7 @@ import {carryOverAgendaItems} from '../agenda/carry-over.ts'
 import {addMinutesConfirmations} from '../agenda/confirmation-item.ts'
 import type {MeetingTable} from '../tables.ts'
 import type {MeetingInput, NewMeetingInput} from './meeting.fields.ts'
+import {listMeetingDateProblems, listNewMeetingDateProblems} from './meeting.invariants.ts'
 import {findLastMeetingNumber, findMeetingByNumber, lockCommitteeRow, meetings} from './meeting.store.ts'
 import {isMeetingOver, meetingYearOf} from './meeting.ts'
 
@@ -45,12 +46,10 @@ export async function planMeeting(tx: Tx, input: NewMeetingInput): Promise<strin
   const committee = input.committeeId === null ? undefined : await lockCommitteeRow(tx.db, input.committeeId)
   if (!committee || !can(tx.ability, 'edit', 'Committee', committee))
     throw invalidField('committeeId', 'form.choiceRequired')
-  if (committee.closedOn !== null && committee.closedOn <= input.heldOn)
-    throw invalidField('heldOn', 'meeting.problem.committeeClosed', {day: committee.closedOn})
   const failed = input.recallOf === null ? null : await requireFailedMeeting(tx, input.recallOf, committee.id)
   const problems = [...validateMeetingPlace(input), ...validateOnlineMeetingUrl(input)]
-  if (failed && input.heldOn <= failed.heldOn)
-    problems.push({field: 'heldOn', message: {key: 'meeting.problem.beforeFailed', values: {day: failed.heldOn}}})
+  const dates = {state: 'draft', heldOn: input.heldOn, failedOn: failed?.heldOn ?? null} as const
+  problems.push(...listNewMeetingDateProblems(tx.today, committee, dates))
   const year = meetingYearOf(input.heldOn)
   const number = input.number ?? (await findLastMeetingNumber(tx.db, committee.id, year)) + 1
   if (await findMeetingByNumber(tx.db, committee.id, year, number))
@@ -95,6 +94,7 @@ export async function changeMeeting(tx: Tx, id: string, input: MeetingInput & {v
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = [...validateMeetingPlace(input), ...validateOnlineMeetingUrl(input)]
+  problems.push(...(await listMeetingDateProblems(tx, id, {heldOn: input.heldOn})))
   const year = meetingYearOf(input.heldOn)
   const typed = input.number ?? row.number
   // A meeting that moves to another year gets that year's next number, unless the user entered a new number.

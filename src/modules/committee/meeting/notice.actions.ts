@@ -1,7 +1,7 @@
 // Sends and corrects the notice of a meeting, postpones the meeting, and records the members' replies.
 
 import {can, type Deps, hasChangedFields, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
+import {conflict, forbidden, invalid, notFound, orNotFound, type Problem} from '#lib'
 import {archiveIssuedDocument, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {listAllAgendaItems, markItemsVisibleToMembers} from '../agenda/agenda-item.store.ts'
 import {syncItemRecusals} from '../agenda/recusal-detection.ts'
@@ -19,6 +19,7 @@ import {
   noReasonGiven,
   type PostponementInput,
 } from './meeting.fields.ts'
+import {listMeetingDateProblems} from './meeting.invariants.ts'
 import {
   deleteMeetingReplies,
   findLastMeetingNumber,
@@ -50,8 +51,6 @@ export async function sendMeetingNotice(
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = await validateMeetingNotice(tx, row, input)
-  if (row.heldOn < tx.today && input.sentOn > row.heldOn)
-    problems.unshift({field: 'sentOn', message: {key: 'meeting.problem.sentAfter'}})
   if (problems.length > 0) throw invalid(problems)
   const sent = {
     state: 'called',
@@ -73,10 +72,10 @@ type Notice = Pick<MeetingNoticeInput, 'sentOn' | 'announcedBefore' | 'urgentRea
 /** Validates the date of a meeting notice, and checks that the committee has members on the meeting's date. */
 async function validateMeetingNotice(
   tx: Tx,
-  {committeeId, heldOn}: Pick<MeetingTable, 'committeeId' | 'heldOn'>,
+  {id, committeeId, heldOn}: Pick<MeetingTable, 'id' | 'committeeId' | 'heldOn'>,
   {sentOn, announcedBefore, urgentReason}: Notice,
 ): Promise<Problem[]> {
-  const problems: Problem[] = []
+  const problems = await listMeetingDateProblems(tx, id, {heldOn, ...(sentOn <= tx.today && {noticeSentOn: sentOn})})
   if (sentOn > tx.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAhead'}})
   const {kind} = await loadCommitteeRef(tx.db, committeeId)
   const law = committeeRequirementsOn(kind, heldOn)
@@ -107,16 +106,11 @@ export async function postponeMeeting(
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state !== 'called') throw conflict(isMeetingOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
   const {heldOn, startsAt, place, letter, sentOn, urgentReason, reason} = input
-  // A postponement can be entered after the new meeting date, but its letter cannot have been sent after that date.
-  if (heldOn < tx.today && heldOn < sentOn) throw invalidField('heldOn', 'meeting.problem.past')
   const problems = [
     ...validateMeetingPlace({place, electronic: row.electronic === 1}),
     ...(await validateMeetingNotice(tx, {...row, heldOn}, {sentOn, urgentReason, announcedBefore: false})),
   ]
-  const {closedOn} = await loadCommitteeRef(tx.db, row.committeeId)
-  if (closedOn !== null && closedOn <= heldOn)
-    problems.push({field: 'heldOn', message: {key: 'meeting.problem.committeeClosed', values: {day: closedOn}}})
-  else if (heldOn === row.heldOn && startsAt === row.startsAt)
+  if (heldOn === row.heldOn && startsAt === row.startsAt)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.sameTime'}})
   if (problems.length > 0) throw invalid(problems)
   const year = meetingYearOf(heldOn)
@@ -184,13 +178,8 @@ export const meetingNoticeCorrection = meetings.correction({
       ...aboutLink,
       ...(await validateMeetingNotice(tx, {...row, heldOn}, notice)),
     ]
-    const {closedOn} = await loadCommitteeRef(tx.db, row.committeeId)
-    if (notice.sentOn !== row.noticeSentOn && notice.sentOn > heldOn)
-      problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAfter'}})
     if (heldOn !== row.heldOn && heldOn < tx.today)
       problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
-    else if (closedOn !== null && closedOn <= heldOn)
-      problems.push({field: 'heldOn', message: {key: 'meeting.problem.committeeClosed', values: {day: closedOn}}})
     if (problems.length > 0) throw invalid(problems)
     const year = meetingYearOf(heldOn)
     const number = year === row.year ? row.number : (await findLastMeetingNumber(tx.db, row.committeeId, year)) + 1

@@ -5,6 +5,7 @@ import {loadFormerOfficialNames} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import {listCommitteeSeats, resolveSeatHolders, type SeatWithHolder} from '../committee/member.store.ts'
 import {isSeatOccupiedOn} from '../committee/member.ts'
+import {mapSeatSuccessors} from '../committee/seat-status.ts'
 import {meetingSubject} from './meeting.ts'
 
 /**
@@ -19,7 +20,7 @@ export type Seat = Pick<SeatWithHolder, 'id' | 'committeeId' | 'capacity' | 'pos
 /**
  * Lists a committee's occupied seats on a date, with the chair first and secretaries last.
  * @param attendedSeatIds the seats whose holders attended the meeting. These people are treated as members even if a
- * later change to the records says that they had left by that date.
+ * later change to the records says that they had left by that date, and their successors are left out.
  */
 export const listSeatsOnDate = cached(readSeats)
 
@@ -30,9 +31,14 @@ async function readSeats(
   attendedSeatIds: readonly string[] = [],
 ): Promise<Seat[]> {
   const all = await listCommitteeSeats(db, [committeeId])
+  const successors = mapSeatSuccessors(all)
+  const displaced = new Set<string>()
+  for (const id of attendedSeatIds)
+    for (let next = successors.get(id); next && !displaced.has(next.id); next = successors.get(next.id))
+      displaced.add(next.id)
   const seats = await resolveSeatHolders(
     db,
-    all.filter((seat) => isSeatOccupiedOn(seat, day) || attendedSeatIds.includes(seat.id)),
+    all.filter((seat) => attendedSeatIds.includes(seat.id) || (isSeatOccupiedOn(seat, day) && !displaced.has(seat.id))),
     day,
   )
   // A seat can be vacant on the meeting's date although its holder is recorded as attending. The holder must then have

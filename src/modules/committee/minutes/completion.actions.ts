@@ -7,6 +7,6 @@ import {findMinutesOfMeeting, minutesEntity} from './minutes.store.ts'
  */
 export async function proposeMinutesCompletionDate(tx: Tx, meetingId: string): Promise<void> {
   const minutes = await findMinutesOfMeeting(tx.db, meetingId)
-  if (minutes && minutes.completedOn !== tx.today)
+  if (minutes && minutes.state !== 'confirmed' && minutes.completedOn !== tx.today)
     await minutesEntity.change(tx, minutes, {completedOn: tx.today}, 'edited')
 }

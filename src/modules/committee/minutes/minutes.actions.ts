@@ -99,13 +99,9 @@ export async function recordMinutesCompletion(
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   tx.require('edit', minutesSubject, {unitId: meeting.unitId})
   assertMeetingNeedsMinutes(meeting)
-  if (completedOn < meeting.heldOn || completedOn > tx.today)
-    throw invalidField('completedOn', 'minutes.problem.completedOn', {day: meeting.heldOn})
   const minutes = await visibleMinutes(tx.db, tx.ability, meetingId)
   if (!minutes) return createDraftMinutes(tx, meetingId, completedOn)
   assertVersionUnchanged(minutes, version)
-  if (minutes.confirmedOn !== null && completedOn > minutes.confirmedOn)
-    throw invalidField('completedOn', 'minutes.problem.completedAfterConfirmation', {day: minutes.confirmedOn})
   await minutesEntity.change(tx, minutes, {completedOn}, 'edited', reason ? {reason} : {})
 }
 
@@ -243,7 +239,9 @@ export async function confirmMinutes(
   const documentHash = hashOfMinutes(document)
   const corrections = input.corrections ?? (at.isResolved ? row.corrections : null)
   const confirmed = {state: 'confirmed', confirmedOn: at.heldOn, corrections, document, documentHash} as const
-  await minutesEntity.change(tx, row, confirmed, 'confirmed')
+  // Minutes that were entered after the confirming meeting bear the day of entry, but were complete by that meeting.
+  const completedOn = row.completedOn !== null && row.completedOn > at.heldOn ? at.heldOn : row.completedOn
+  await minutesEntity.change(tx, row, {...confirmed, completedOn}, 'confirmed')
   await withdrawMinutesConfirmations(tx, meeting)
   await deleteProceedingsDrafts(tx.db, {meetingId})
   // A chair may edit agenda items from which the secretary is recused, until the minutes are confirmed. Cached

@@ -27,10 +27,11 @@ import {listLettersAndDrafts, listSentOversightLetters} from './letter.store.ts'
 import {isDraftLetter, letterPrintPath, oversightAddressees} from './letter.ts'
 import {wasLetterAddresseeChanged} from './letter-document.ts'
 import {type OversightLetterInput, oversightAnswerFields, oversightLetterFields} from './oversight.fields.ts'
+import {oversightDateOrder} from './oversight.invariants.ts'
 import {createOversightProjectFormGroup, requireEditableProject} from './oversight.routes.ts'
 import {canReadLetterAnswers, listOversightVisits, visibleProject} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
-import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
+import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 type LetterFormData = Awaited<ReturnType<typeof loadLetterFormData>>
 
@@ -38,9 +39,15 @@ const projectRoute = projectPath(':id')
 
 export function oversightLetterRoutes(router: Routes, deps: Deps): void {
   const form = createOversightProjectFormGroup(router, deps)
-  function checkDay(field: string, day: Day | null | undefined, earliest: Day | undefined, tooEarly: string) {
-    if (day && day > deps.clock.today()) return [buildFieldError(field, 'oversight.problem.notYet')]
-    return day && earliest && day < earliest ? [buildFieldError(field, tooEarly)] : []
+  function checkDates(
+    letter: OversightLetterTable | null,
+    visit: OversightVisitTable | null,
+    dates: Partial<Record<'sentOn' | 'dueOn' | 'answeredOn', Day | null | undefined>>,
+  ) {
+    const visits = visit ? [visit] : []
+    const before = {visits, letters: letter && isSent(letter) ? [letter] : []}
+    const after = {visits, letters: [{...letter, visitId: visit?.id ?? null, ...dates}]}
+    return oversightDateOrder.listProblems(deps.clock.today(), after, before)
   }
   for (const [name, path, flash] of [
     ['advice', 'advice', 'oversight.said.advised'],
@@ -91,8 +98,7 @@ export function oversightLetterRoutes(router: Routes, deps: Deps): void {
         ...(ownerUnitId && !units.some(({id}) => id === ownerUnitId)
           ? [buildFieldError('ownerUnitId', 'form.choiceUnknown')]
           : []),
-        ...checkDay('sentOn', sentOn, visit?.visitedOn, 'oversight.problem.beforeTheVisit'),
-        ...(sentOn && dueOn && dueOn < sentOn ? [buildFieldError('dueOn', 'assignment.problem.beforeLetter')] : []),
+        ...checkDates(letter, visit, {sentOn, dueOn}),
       ],
       async run(tx, {id, letter, visit}, input, {version}) {
         if (letter) await changeOversightLetter(tx, deps, {projectId: id, id: letter.id}, {...input, version})
@@ -118,8 +124,7 @@ export function oversightLetterRoutes(router: Routes, deps: Deps): void {
     }),
     values: ({entry}) => entry,
     version: ({entry}) => entry.version,
-    check: ({answeredOn}, {entry}) =>
-      checkDay('answeredOn', answeredOn, entry.sentOn, 'oversight.problem.beforeTheLetter'),
+    check: ({answeredOn}, {entry}) => checkDates(entry, null, {answeredOn}),
     run: (tx, {id, entry}, input, {version}) =>
       recordOversightAnswer(tx, {projectId: id, id: entry.id}, {...input, version}),
     flash: 'oversight.said.answered',

@@ -44,3 +44,13 @@ export async function findLetterWithProject(db: Reader, id: string) {
 }
 
 export type LetterWithProject = NonNullable<Awaited<ReturnType<typeof findLetterWithProject>>>
+
+export async function loadProjectDates(db: Reader, ids: string[]) {
+  const visits = db.selectFrom('oversightVisit').select(['id', 'projectId', 'visitedOn']).where('projectId', 'in', ids)
+  const letters = (await listLettersAndDrafts(db, ids)).map((row) =>
+    isDraftLetter(row) ? {...row, sentOn: null} : row,
+  )
+  const visitsOf = Map.groupBy(await visits.execute(), ({projectId}) => projectId)
+  const lettersOf = Map.groupBy(letters, ({projectId}) => projectId)
+  return ids.map((id) => ({id, visits: visitsOf.get(id) ?? [], letters: lettersOf.get(id) ?? []}))
+}

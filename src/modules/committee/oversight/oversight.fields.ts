@@ -1,7 +1,6 @@
 // The form fields of a project under oversight, and of its site visits and letters.
 
 import type {Problem} from '#lib'
-import type {Day} from '#thai'
 import {field, type Input, toUntranslatedOptions, type VersionedInput} from '#web'
 import {buildFieldError, multipleChoiceSchema, requiredChoice} from '#web/fields'
 import {answerFileFields} from '../assignment/assignment.fields.ts'
@@ -31,10 +30,8 @@ export const oversightVisitFields = {
 }
 export type VisitInput = Input<typeof oversightVisitFields>
 
-export const validateOversightVisit = ({visitedOn, members, others}: Partial<VisitInput>, today: Day): Problem[] => [
-  ...(visitedOn && visitedOn > today ? [buildFieldError('visitedOn', 'oversight.problem.notYet')] : []),
-  ...(members?.length === 0 && others === null ? [buildFieldError('others', 'oversight.problem.nobodyWent')] : []),
-]
+export const validateOversightVisit = ({members, others}: Partial<VisitInput>): Problem[] =>
+  members?.length === 0 && others === null ? [buildFieldError('others', 'oversight.problem.nobodyWent')] : []
 
 export const oversightLetterFields = {
   addressee: field.custom({kind: 'radios'}, requiredChoice(oversightAddressees)),

@@ -47,6 +47,7 @@ import {
   projectFields,
   validateOversightVisit,
 } from './oversight.fields.ts'
+import {oversightDateOrder} from './oversight.invariants.ts'
 import {
   listUnfinishedProjects,
   loadVisitRemarkViews,
@@ -139,7 +140,10 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
         return {...visit, members: visitors.filter((name) => members.includes(name)), others}
       },
       version: ({visit}) => visit?.version,
-      check: (input) => validateOversightVisit(input, deps.clock.today()),
+      check: (input) => [
+        ...oversightDateOrder.listProblems(deps.clock.today(), {visits: [input], letters: []}),
+        ...validateOversightVisit(input),
+      ],
       run: (tx, {id, visit}, {pictures, ...input}, {version}) =>
         visit
           ? changeOversightVisit(tx, id, visit.id, {...input, version}, pictures)
@@ -288,6 +292,6 @@ async function loadVisitFormData(ctx: Ctx, deps: Deps) {
     ? (await listOversightVisits(deps.db, ctx.state.caller.ability, [project.id])).find((each) => each.id === id)
     : null
   if (visit === undefined) throw notFound()
-  const members = await listCommitteeMembersOn(deps.db, [project.committeeId], deps.clock.today())
+  const members = await listCommitteeMembersOn(deps.db, [project.committeeId], visit?.visitedOn ?? deps.clock.today())
   return {...project, visit, members: [...new Set(members.flatMap(({name}) => name ?? []))]}
 }

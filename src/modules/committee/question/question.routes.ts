@@ -9,7 +9,6 @@ import {
   onBehalfOfMemberField,
   paperSubmissionDateField,
   requireMembersUserMayRepresent,
-  validateDateNotInFuture,
 } from '../committee/acting-member.ts'
 import {meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {
@@ -19,6 +18,7 @@ import {
   itemAcceptsQuestions,
   withdrawQuestion,
 } from './question.actions.ts'
+import {questionDateOrder} from './question.invariants.ts'
 import {listItemQuestions} from './question.store.ts'
 import {questionsAnchor, questionsPath} from './question.ts'
 
@@ -52,7 +52,7 @@ export function questionRoutes(router: Routes, deps: Deps): void {
       askedOn: acting.isSecretary ? paperSubmissionDateField : null,
     }),
     suggest: () => ({askedOn: deps.clock.today()}),
-    check: ({askedOn}) => validateDateNotInFuture('askedOn', askedOn, deps.clock.today()),
+    check: ({askedOn}) => questionDateOrder.listProblems(deps.clock.today(), {questions: [{askedOn}]}),
     lead: ({item}) => ({title: item.title}),
     page: ({acting}, t) => (acting.isSecretary ? {title: t('itemQuestion.enter')} : {}),
     run: (tx, {item}, input) => askQuestion(tx, item, input),
@@ -71,10 +71,12 @@ export function questionRoutes(router: Routes, deps: Deps): void {
     values: ({question}) => question,
     suggest: ({question}) => ({answeredOn: question.answeredOn ?? deps.clock.today()}),
     version: ({question}) => question.version,
-    check: ({answeredOn}, {question: {askedOn}}) =>
-      answeredOn && answeredOn < askedOn
-        ? [{field: 'answeredOn', message: {key: 'itemQuestion.problem.beforeQuestion', values: {askedOn}}}]
-        : validateDateNotInFuture('answeredOn', answeredOn, deps.clock.today()),
+    check: ({answeredOn}, {question}) =>
+      questionDateOrder.listProblems(
+        deps.clock.today(),
+        {questions: [{...question, answeredOn}]},
+        {questions: [question]},
+      ),
     lead: ({question}) => ({name: question.memberName, text: question.text}),
     run: (tx, {item, question}, input, {version}) => answerQuestion(tx, item, question.id, {...input, version}),
   })

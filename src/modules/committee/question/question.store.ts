@@ -17,6 +17,12 @@ export const itemQuestions = withEvents('itemQuestion', {
 export const listItemQuestions = (db: Reader, itemId: string): Promise<QuestionTable[]> =>
   db.selectFrom('itemQuestion').selectAll().where('itemId', '=', itemId).orderBy('askedOn').orderBy('id').execute()
 
+export async function loadQuestionsOfItems(db: Reader, itemIds: string[]) {
+  const dates = db.selectFrom('itemQuestion').select(['id', 'itemId', 'askedOn', 'answeredOn'])
+  const rows = await dates.where('itemId', 'in', itemIds).execute()
+  return [...Map.groupBy(rows, ({itemId}) => itemId)].map(([id, questions]) => ({id, questions}))
+}
+
 const selectQuestionsWithItem = (db: Reader, rows: SqlCondition) =>
   db
     .selectFrom('itemQuestion')

@@ -17,9 +17,8 @@ import {isOwnerKnownUnitOrOfficial, resolutionTaskSubject} from '../assignment/a
 import {isSameOwner} from '../assignment/owner.ts'
 import {resolveTaskOwners} from '../resolution/resolution.actions.ts'
 import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
-import {listResolutionTasks, resolutions, resolutionTasks} from '../resolution/resolution.store.ts'
+import {resolutions, resolutionTasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {redraftResolutionLetters} from '../resolution/resolution-letter.actions.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {listItemsHiddenFromTaskOwner} from '../ties.store.ts'
 import {findVisibleResolutionTask} from './register.store.ts'
@@ -59,7 +58,7 @@ async function editableTask(tx: Tx, id: string, version: number | null = null) {
 
 /**
  * Records the outcome of a resolution's task, with the letter that reported it if there is one.
- * @throws Refusal not-found; conflict: already done, or changed by someone else; invalid at `doneOn`: in the future
+ * @throws Refusal not-found; conflict: already done, or changed by someone else; invalid at `doneOn`
  */
 export async function completeResolutionTask(
   tx: Tx,
@@ -70,7 +69,6 @@ export async function completeResolutionTask(
   const {doneOn, outcome, paperNumber, scans, version} = input
   const row = await editableTask(tx, id)
   if (row.doneOn !== null || row.version !== version) throw conflict('resolutions.problem.changedMeanwhile')
-  if (doneOn > tx.today) throw invalidField('doneOn', 'resolutions.problem.notYet')
   await resolutionTasks.change(tx, row, {doneOn, outcome, ...noOwnerAnswer}, 'carried-out')
   if (paperNumber === null && scans.length === 0) return
   const on = {subjectId: row.resolutionId, partId: id, unitId: row.unitId}
@@ -122,12 +120,10 @@ export const taskCorrection = resolutionTasks.correction({
   lock: editableTask,
   async apply(tx, row, input: TaskCorrection) {
     const {what, who, dueOn, reopen, remove, reason} = input
-    const before = await listResolutionTasks(tx.db, row.resolutionId)
     const staysInGroup = !remove && !hasChangedFields(row, {what, who, dueOn})
     if (!staysInGroup) await clearOwnerGroupName(tx, row, reason)
     if (remove) {
       await removeTask(tx, row, reason)
-      await redraftResolutionLetters(tx, before)
       return false
     }
     if (reopen) await withdrawPaperAnswer(tx, row, reason)
@@ -146,7 +142,6 @@ export const taskCorrection = resolutionTasks.correction({
     const {groupName} = staysInGroup && isOwnerKnownUnitOrOfficial(row) ? row : owner
     await resolutionTasks.change(tx, row, {what, dueOn, ...owner, groupName, ...unanswered}, 'task-corrected', {reason})
     await assignTaskToOwners(tx, task, owners)
-    await redraftResolutionLetters(tx, before)
     await removeScans(tx, resolutionTaskSubject, row.id, input)
     return !owners.every(isOwnerKnownUnitOrOfficial) && (reopen === true || row.doneOn === null)
   },
@@ -163,7 +158,6 @@ export const sharedTaskCorrection = resolutionTasks.correction({
     const {what, dueOn, remove, reason} = input
     const resolution = await resolutions.locked(tx, task.resolutionId, null)
     const rows = await listTaskRowsPerOwner(tx.db, task)
-    const before = await listResolutionTasks(tx.db, task.resolutionId)
     const owners = remove ? [] : await resolveTaskOwners(tx, resolution, input, rows)
     for (const {id} of rows) {
       const row = await resolutionTasks.locked(tx, id, null)
@@ -175,7 +169,6 @@ export const sharedTaskCorrection = resolutionTasks.correction({
       else throw invalidField('who', 'resolutions.problem.hasAnswered', {name: row.who})
     }
     await assignTaskToOwners(tx, {...task, what, dueOn}, owners)
-    await redraftResolutionLetters(tx, before)
     return !owners.every(isOwnerKnownUnitOrOfficial)
   },
 })

@@ -1,5 +1,6 @@
 // The form fields and actions of the letter that gives notice of a resolution.
-import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx, translator} from '#core'
+
+import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, newId, notFound, orNotFound} from '#lib'
 import {listRecordDeliveries} from '#services/dispatch'
 import {
@@ -9,21 +10,21 @@ import {
   resetLetterFields,
   signedOriginalFields,
 } from '#services/documents'
+import type {ProposalAnswers} from '#services/proposed-texts'
 import {type Day, isSameNormalisedText} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
-import type {ResolutionTaskTable} from '../tables.ts'
 import {getSignerPosition, loadPossibleSigners} from './letter-signer.ts'
-import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {buildTaskRequestParagraphs, filterTasksByOwner, resolutionLetterTemplate} from './resolution-letter.page.ts'
+import {resolutionLetterTemplate} from './resolution-letter.page.ts'
 import {
   findResolutionForLetter,
   listResolutionLetters,
   type ResolutionForLetter,
   resolutionLetters,
 } from './resolution-letter.store.ts'
+import {saveLetterText} from './resolution-letter.texts.ts'
 
 export const resolutionLetterFields = {
   concerned: field.hidden(optionalText(255)),
@@ -38,19 +39,11 @@ export const resolutionLetterFields = {
 type LetterInput = Input<typeof resolutionLetterFields>
 
 /** Validates a letter's number and date, which must be entered together when the letter is sent. */
-export const validateResolutionLetter = (
-  {letter, sentOn, scan, signerChanges}: Partial<LetterInput>,
-  resolvedOn: Day,
-  today: Day,
-) => [
+export const validateResolutionLetter = ({letter, sentOn, scan, signerChanges}: Partial<LetterInput>) => [
   ...(letter === null && (sentOn || scan || signerChanges)
     ? [buildFieldError('letter', 'resolutionLetter.problem.noNumber')]
     : []),
   ...(letter && sentOn === null ? [buildFieldError('sentOn', 'resolutionLetter.problem.noDay')] : []),
-  ...(sentOn && sentOn > today ? [buildFieldError('sentOn', 'resolutionLetter.problem.notYet')] : []),
-  ...(sentOn && sentOn < resolvedOn
-    ? [buildFieldError('sentOn', 'resolutionLetter.problem.beforeIt', {day: resolvedOn})]
-    : []),
 ]
 
 /**
@@ -95,6 +88,7 @@ export async function addResolutionLetter(
   const id = newId()
   const position = await chooseSigner(tx, deps, resolution, {id, sentOn: input.sentOn}, signer)
   await resolutionLetters.add(tx, {...input, signer: position, resolutionId}, 'letter-written', {unitId}, id)
+  await saveLetterText(tx, deps, await resolutionLetters.locked(tx, id, null), input.text)
   await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, signer, scan, signerChanges})
 }
 
@@ -108,6 +102,7 @@ export async function changeResolutionLetter(
   resolutionId: string,
   id: string,
   {version, reason, signer, scan, signerChanges, ...input}: LetterInput & {version: number},
+  answers: ProposalAnswers,
 ): Promise<void> {
   const resolution = await lockEditableResolution(tx, resolutionId)
   const {unitId} = resolution
@@ -115,7 +110,8 @@ export async function changeResolutionLetter(
   if (!row) throw notFound()
   assertVersionUnchanged(row, version)
   const position = await chooseSigner(tx, deps, resolution, {...row, sentOn: input.sentOn}, signer)
-  await resolutionLetters.change(tx, row, {...input, signer: position}, 'letter-changed', {
+  const text = await saveLetterText(tx, deps, row, input.text, answers)
+  await resolutionLetters.change(tx, row, {...input, text, signer: position}, 'letter-changed', {
     unitId,
     ...(reason && {reason}),
   })
@@ -141,29 +137,6 @@ export const resolutionLetterWithdrawal = resolutionLetters.withdrawal({
     await resolutionLetters.remove(tx, row, 'letter-removed', {unitId, reason})
   },
 })
-
-/**
- * Regenerates the text of draft letters after a resolution's tasks change. Letters that were issued or edited by hand
- * are left alone.
- * @param before the resolution's tasks before the change
- */
-export async function redraftResolutionLetters(tx: Tx, before: readonly ResolutionTaskTable[]): Promise<void> {
-  if (!before[0]) return
-  const {resolutionId, unitId} = before[0]
-  const tasks = await listResolutionTasks(tx.db, resolutionId)
-  // When checking whether a draft still has its generated text, the sentence about overdue tasks is ignored. Whether
-  // that sentence was generated depends on the date on which the letter was drafted.
-  const requestsIn = (text: string) => text.replace(translator('th')('assignment.reminder'), '').replace(/\s+/g, ' ')
-  for (const {id} of await listResolutionLetters(tx.db, resolutionId)) {
-    const letter = await resolutionLetters.locked(tx, id, null)
-    const {concerned, sentOn} = letter
-    if (sentOn || !concerned || filterTasksByOwner(tasks, concerned).length === 0) continue
-    const old = buildTaskRequestParagraphs(before, concerned, tx.today)
-    const text = buildTaskRequestParagraphs(tasks, concerned, tx.today)
-    if (text !== old && isSameNormalisedText(requestsIn(letter.text), requestsIn(old)))
-      await resolutionLetters.change(tx, letter, {text}, 'letter-changed', {unitId})
-  }
-}
 
 type SendingDetails = Pick<LetterInput, 'sentOn' | 'signer' | 'scan' | 'signerChanges'> & {
   reason?: string | null

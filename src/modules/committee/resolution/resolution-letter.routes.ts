@@ -8,6 +8,7 @@ import {
   signedDocumentPart,
   signerNote,
 } from '#services/documents'
+import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
 import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {
   type Ctx,
@@ -22,6 +23,7 @@ import {
 import {formatSecretDocumentTitle} from '../agenda/download-name.ts'
 import {letterAddresseeByUnitGroup} from '../assignment/owner.ts'
 import {loadPossibleSigners, loadResolutionLetterSigning} from './letter-signer.ts'
+import {resolutionDateOrder} from './resolution.invariants.ts'
 import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {
@@ -38,6 +40,7 @@ import {
   resolutionLetterTemplate,
 } from './resolution-letter.page.ts'
 import {findResolutionForLetter, listResolutionLetters, type ResolutionForLetter} from './resolution-letter.store.ts'
+import {resolutionLetterTexts} from './resolution-letter.texts.ts'
 import {resolutionLetterPath, resolutionLettersPath} from './resolution-letter.ts'
 import {hasUnfilledTemplatePlaceholder} from './resolution-wording.ts'
 import type {ResolutionLetterTable} from './tables.ts'
@@ -54,6 +57,9 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
     load,
     above: (resolution) => [{label: resolution.title, href: resolutionItemPath(resolution)}],
   })
+  const proposes = createFormProposals(deps, resolutionLetterTexts, {
+    rowOf: ({entry}: {entry: ResolutionLetterTable | null}) => orNotFound(entry),
+  })
   for (const [name, path, postTo, flash] of [
     ['new', `${lettersRoute}/new`, lettersRoute, 'resolutionLetter.said.written'],
     ['change', letterRoute, letterRoute, 'resolutionLetter.said.changed'],
@@ -63,6 +69,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
       postTo,
       load: async (ctx: Ctx) => (name === 'new' ? {...(await load(ctx)), entry: null} : await loadLetter(ctx)),
       fields: resolutionLetterFields,
+      ...(name === 'change' && {proposes}),
       widgets: ({entry: letter}) => (letter?.sentOn ? {scan: null, signerChanges: null} : {reason: null}),
       async values({entry: letter, ...resolution}, ctx) {
         if (letter) return {...letter, signer: null}
@@ -100,10 +107,17 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
           signing: ({entry, ...resolution}) => loadPossibleSigners(deps, deps.db, resolution, entry ?? {sentOn: null}),
         },
       ),
-      check: (input, resolution) => validateResolutionLetter(input, resolution.resolvedOn, deps.clock.today()),
-      run: (tx, {id, entry: letter}, input, {version}) =>
+      check: (input, {resolvedOn, entry}) => [
+        ...validateResolutionLetter(input),
+        ...resolutionDateOrder.listProblems(
+          deps.clock.today(),
+          {resolvedOn, letters: [{sentOn: input.sentOn}]},
+          {resolvedOn, letters: [{sentOn: entry?.sentOn}]},
+        ),
+      ],
+      run: (tx, {id, entry: letter}, input, {version, ctx}) =>
         letter
-          ? changeResolutionLetter(tx, deps, id, letter.id, {...input, version})
+          ? changeResolutionLetter(tx, deps, id, letter.id, {...input, version}, readProposalAnswers(ctx))
           : addResolutionLetter(tx, deps, id, input),
       flash,
     })

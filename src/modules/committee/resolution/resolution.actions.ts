@@ -1,6 +1,5 @@
 import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, orNotFound, pluckIds} from '#lib'
-import {buildFieldError} from '#web/fields'
 import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
@@ -28,16 +27,15 @@ import {
 import type {AgendaItemTable, MeetingTable, RecusalTable, ResolutionTable} from '../tables.ts'
 import {buildVoteDecision, type VoteDecision} from './decision.ts'
 import type {DissentInput, VoteInput} from './resolution.fields.ts'
+import {resolutionDateOrder} from './resolution.invariants.ts'
 import {
   ballots,
   findAgendaItemResolution,
   insertBallots,
   listResolutionBallots,
-  listResolutionTasks,
   resolutions,
 } from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {redraftResolutionLetters} from './resolution-letter.actions.ts'
 import {acknowledgementResolutionText, canAddTaskToNotedItem, getMinorityVote} from './resolution-wording.ts'
 
 /**
@@ -199,8 +197,7 @@ export async function resolveTaskOwners(
   current: readonly TaskOwner[] = [],
 ) {
   const {owners, problems} = await (await createTaskOwnersResolver(tx.db, unitId, current))(who, agencies)
-  if (dueOn !== null && dueOn < resolvedOn)
-    problems.push(buildFieldError('dueOn', 'resolution.problem.dueBefore', {day: resolvedOn}))
+  problems.push(...resolutionDateOrder.listProblems(tx.today, {resolvedOn, tasks: [{dueOn}]}))
   if (problems.length > 0) throw invalid(problems)
   return owners
 }
@@ -240,8 +237,6 @@ export async function addResolutionTask(tx: Tx, meetingId: string, itemId: strin
   await storeNotingAsResolution(tx, meetingId, itemId)
   const {resolution} = await editableResolution(tx, meetingId, itemId)
   const owners = await resolveTaskOwners(tx, resolution, input)
-  const before = await listResolutionTasks(tx.db, resolution.id)
   await assignTaskToOwners(tx, {...resolution, ...input, resolutionId: resolution.id}, owners)
-  await redraftResolutionLetters(tx, before)
   return owners.every(isOwnerKnownUnitOrOfficial)
 }

@@ -161,3 +161,18 @@ export const findResolutionWithMeetingStatus = (db: Reader, id: string) =>
     .select(['meeting.state as meetingState', 'minutes.state as minutesState'])
     .where('resolution.id', '=', id)
     .executeTakeFirst()
+
+export async function loadResolutionDates(db: Reader, ids: string[]) {
+  const rows = await db.selectFrom('resolution').select(['id', 'resolvedOn']).where('id', 'in', ids).execute()
+  const tasks = db
+    .selectFrom('resolutionTask')
+    .select(['id', 'resolutionId', 'doneOn', 'dueOn'])
+    .where('resolutionId', 'in', ids)
+  const letters = db
+    .selectFrom('resolutionLetter')
+    .select(['id', 'resolutionId', 'sentOn'])
+    .where('resolutionId', 'in', ids)
+  const tasksOf = Map.groupBy(await tasks.execute(), ({resolutionId}) => resolutionId)
+  const lettersOf = Map.groupBy(await letters.execute(), ({resolutionId}) => resolutionId)
+  return rows.map((row) => ({...row, tasks: tasksOf.get(row.id) ?? [], letters: lettersOf.get(row.id) ?? []}))
+}

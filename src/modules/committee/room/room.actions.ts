@@ -46,8 +46,10 @@ export const buildConflictRefusal = (key: string, values: Record<string, string 
 export async function lockMeetingWithAttendance(tx: Tx, id: string): Promise<{row: MeetingRow; room: RoomAttendance}> {
   await meetings.lockForUpdate(tx, id, 'edit', null)
   const row = orNotFound(await visibleMeeting(tx.db, tx.ability, id))
-  const seats = await listSeatsOnDate(tx.db, row.committeeId, row.heldOn)
-  return {row, room: {seats, stays: await listMeetingAttendance(tx.db, id), recalled: hasReducedQuorum(row)}}
+  const stays = await listMeetingAttendance(tx.db, id)
+  const attendeeIds = stays.map(({memberId}) => memberId)
+  const seats = await listSeatsOnDate(tx.db, row.committeeId, row.heldOn, attendeeIds)
+  return {row, room: {seats, stays, recalled: hasReducedQuorum(row)}}
 }
 
 /**
