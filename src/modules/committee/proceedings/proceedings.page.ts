@@ -168,6 +168,9 @@ export function proceedingsPage(
     form: {...form, summary: buildErrorSummary(proceedings, form, problems)},
     baseline: form.baseline,
     isSecretary,
+    opening: form.fields.opening ?? null,
+    closing: form.fields.closing ?? null,
+    checkedBy: form.fields.checkedBy ?? null,
     needsReason: 'reason' in form.fields && !adoption,
     isAdopted: adoption !== null,
     answers: (adoption?.remarks ?? []).map(({id}) => ({
