@@ -9,8 +9,16 @@ import {conflict} from '#lib'
 import {checkFileSize, decodeText} from '#lib/sheets'
 import type {ImportAnswers} from '#lib/tables'
 import {findRootUnitId} from '#modules/compliance'
-import {exampleUnitsCsvUrl, findUnitByName, type ImportReport, importOfficials, importUnits} from '#modules/personnel'
+import {
+  exampleUnitsCsvUrl,
+  findUnitByName,
+  type ImportOptions,
+  type ImportReport,
+  importOfficials,
+  importUnits,
+} from '#modules/personnel'
 import type {QuestionView} from '#services/imports'
+import {type Day, readThaiDate} from '#thai'
 import {type Command, lang, printError, printResult, readArgs, t, UsageError, withPrivateKeys} from './command.ts'
 
 /** Reads an input file, rejecting a file over the size limit before loading it into memory. */
@@ -44,6 +52,16 @@ async function readAnswersFile(file: string | undefined): Promise<ImportAnswers>
   }
 }
 
+function readTiming(
+  {since, correction}: {since?: string | undefined; correction?: boolean | undefined},
+  today: Day,
+): NonNullable<ImportOptions['timing']> {
+  if (since === undefined) return correction ? {manner: 'correction'} : {manner: 'change', since: today}
+  const read = readThaiDate(since)
+  if (correction || !read.ok || read.day > today) throw new UsageError('since')
+  return {manner: 'change', since: read.day}
+}
+
 const maxChoices = 6
 
 function questionLine({choices, ...question}: QuestionView): string {
@@ -52,9 +70,14 @@ function questionLine({choices, ...question}: QuestionView): string {
 }
 
 export const importCommand: Command = {
-  usage: {'import officials FILE [--dry-run] [--answers FILE]': 'import'},
+  usage: {'import officials FILE [--dry-run] [--answers FILE] [--since DAY | --correction]': 'import'},
   async run(args) {
-    const {positionals, values} = readArgs(args, {'dry-run': {type: 'boolean'}, answers: {type: 'string'}})
+    const {positionals, values} = readArgs(args, {
+      'dry-run': {type: 'boolean'},
+      answers: {type: 'string'},
+      since: {type: 'string'},
+      correction: {type: 'boolean'},
+    })
     const [what, file, ...rest] = positionals
     if (what !== undefined && what !== 'officials') throw new UsageError('noCommand', {name: `import ${what}`})
     if (file === undefined) throw new UsageError('incomplete', {command: 'import'})
@@ -62,9 +85,9 @@ export const importCommand: Command = {
     const bytes = await fileBytes(file)
     const answers = await readAnswersFile(values.answers)
     const options = {answers, fileName: basename(file), dryRun: values['dry-run'] === true, lang, progress, alone: true}
-    const report = await withPrivateKeys((deps, caller) => importOfficials(deps, caller, bytes, options)).catch(
-      explainDiskFull,
-    )
+    const report = await withPrivateKeys((deps, caller) =>
+      importOfficials(deps, caller, bytes, {...options, timing: readTiming(values, deps.clock.today())}),
+    ).catch(explainDiskFull)
     printResult(values.json, report, () => formatImportReport(report, options.dryRun))
     return report.refused + report.problems.length + report.questions.length > 0 ? 1 : 0
   },

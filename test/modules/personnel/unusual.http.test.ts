@@ -208,7 +208,7 @@ test('accepting an implausible salary from the national personnel system (DPIS) 
   const dpis = csv('per_cardno,per_name,per_surname,per_salary', `${fakeNationalId(1)},สมชาย,ใจดี,218100`)
   const sent = await hr.upload('/personnel/liaison/comparisons/new', {system: 'DPIS', covers: 'named'}, dpis)
   const at = sent.location ?? ''
-  const decision = {ids: (await page(at)).items[0].id, right: 'theirs'}
+  const decision = {ids: (await page(at)).items[0].id, right: 'theirs', isCorrection: 'yes'}
   t.true(asksBack(await hr.post(at, decision)))
   t.is((await hr.post(at, {...decision, ...confirmed})).status, 303)
   t.is((await file())?.salary, 21_810_000)

@@ -2,7 +2,7 @@
 import {can, type Deps, isDuplicateKeyError, type Tx, transact} from '#core'
 import {conflict} from '#lib'
 import type {JobResult, JobRun} from '#services/jobs'
-import {loadOfficialsByBlindIndex, lockOfficials} from '../official/official-batch.store.ts'
+import {type ChangeTiming, loadOfficialsByBlindIndex, lockOfficials} from '../official/official-batch.store.ts'
 import {buildNewOfficialRow, nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {personnelImports, selectImportRows} from './import.store.ts'
 import {type ConflictingImportRow, importPath} from './import.ts'
@@ -36,6 +36,8 @@ async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Pro
   const tooMany = await findExceededImportChangeLimit(tx, importId)
   if (tooMany) throw buildPersonnelOrderRequiredError(tooMany)
   const directory = await loadImportUnitLookup(tx.db, tx.ability)
+  const {manner, since} = run.payload
+  const timing: ChangeTiming = manner === 'correction' ? {manner} : {manner: 'change', since: String(since ?? tx.today)}
   const touched: ConflictingImportRow[] = []
   let done = 0
   await withDeferredOfficialIndexes(tx.db, row.created, async () => {
@@ -53,7 +55,7 @@ async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Pro
           outcome === 'created'
             ? await prepareAdditions(deps, tx, opened, directory, touched)
             : await prepareChanges(tx, opened, directory, touched)
-        if (touched.length === 0) await writeImportBatch(tx, importId, effect)
+        if (touched.length === 0) await writeImportBatch(tx, importId, effect, timing)
         done += rows.length
         run.progress(done / (row.created + row.changed), {
           key: 'import.doing.applying',

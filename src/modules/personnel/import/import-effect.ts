@@ -1,9 +1,15 @@
 // Saves the new and changed officials of a personnel import, and records their audit events. Used by both the web
 // import and the command line.
 import {awaitPipelinedStatements, type NewEvent, type Tx, type Writer, withDeferredIndexes} from '#core'
-import {changeOfficials, insertOfficials, type OfficialChange} from '../official/official-batch.store.ts'
+import {
+  type ChangeTiming,
+  changeOfficials,
+  insertOfficials,
+  type OfficialChange,
+} from '../official/official-batch.store.ts'
 import {type OfficialRow, pickOfficialValues} from '../official/official-row.ts'
 import type {FieldChange} from './import.ts'
+import {hasChangesRequiringPersonnelOrder} from './import-row.ts'
 
 /** The officials to add, and those to change, whose rows are locked. */
 export type ImportedOfficialChanges = {
@@ -27,6 +33,7 @@ export async function writeImportBatch(
   tx: Tx,
   importId: string,
   {created, changed}: ImportedOfficialChanges,
+  timing: ChangeTiming,
 ): Promise<void> {
   for (const row of created)
     tx.record({
@@ -37,14 +44,17 @@ export async function writeImportBatch(
     tx.record({
       ...buildImportedEvent(row.id, values.unitId),
       before: pickChangedValues(changes, 'before'),
-      after: {...pickChangedValues(changes, 'after'), importId},
+      after: {...pickChangedValues(changes, 'after'), ...toLoggedDate(changes, timing), importId},
     })
   const written = async () => {
     await insertOfficials(tx.db, created, tx)
-    await changeOfficials(tx.db, changed, tx)
+    await changeOfficials(tx.db, changed, tx, timing)
   }
   await awaitPipelinedStatements([written(), tx.flush()])
 }
+
+const toLoggedDate = (changes: readonly FieldChange[], timing: ChangeTiming) =>
+  timing.manner === 'change' && hasChangesRequiringPersonnelOrder(changes) ? {since: timing.since} : {}
 
 const buildImportedEvent = (subjectId: string, unitId: string): NewEvent => ({
   type: 'personnel.official.imported',

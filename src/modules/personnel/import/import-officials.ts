@@ -23,6 +23,7 @@ import {
 } from '#services/imports'
 import {readSetting} from '#services/settings'
 import type {Lang} from '#thai'
+import type {ChangeTiming} from '../official/official-batch.store.ts'
 import {buildNewOfficialRow} from '../official/official-row.ts'
 import {personnelColumnHeading} from '../workbook/columns.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
@@ -148,6 +149,8 @@ export type ImportOptions = {
    * except in a dry run.
    */
   answers?: ImportAnswers
+  /** When changed positions, salaries and statuses took effect. The default is a change from today. */
+  timing?: ChangeTiming
   lang?: Lang
   /** Reads the file in this thread, which saves memory in a program that has no other requests to answer. */
   alone?: boolean
@@ -219,7 +222,7 @@ async function importParsedWorkbook(
   tx: Tx,
   reading: OfficialsWorkbookParseResult,
   directory: ImportUnitLookup,
-  {fileName = '', lang = 'th', answers = {}, progress}: ImportOptions,
+  {fileName = '', lang = 'th', answers = {}, progress, timing = {manner: 'change', since: tx.today}}: ImportOptions,
 ): Promise<ImportReport> {
   const {rows, refused, table} = reading
   const importId = newId()
@@ -244,7 +247,7 @@ async function importParsedWorkbook(
     for await (const {planned, drafts, effect} of prefetchNext(drafted())) {
       addToImportTally(tally, drafts)
       reporter.add(planned)
-      await awaitPipelinedStatements([writeImportBatch(tx, importId, effect), insertImportRows(tx.db, drafts)])
+      await awaitPipelinedStatements([writeImportBatch(tx, importId, effect, timing), insertImportRows(tx.db, drafts)])
       done += planned.length
       progress?.(done, rows.length)
     }

@@ -83,6 +83,9 @@ export const buildColumnBitmask = (names: Iterable<string>): ColumnBitmask => {
   return set
 }
 
+/** The columns whose values have a history, and so change from a date. */
+export const datedColumnsBitmask = buildColumnBitmask([...changedByOrders, 'personnelType', 'unit', 'group'])
+
 export const listWorkbookColumnsInBitmask = (set: ColumnBitmask) =>
   personnelWorkbookColumns.filter((_column, at) => (set & (1 << at)) !== 0)
 

@@ -2,6 +2,7 @@ import {type Caller, canSome, type Deps, type Reader, type Tx} from '#core'
 import {conflict, decryptFieldText, encryptFieldText, forbidden, type Keys} from '#lib'
 import {calculateUploadExpiry, deleteUploadedFile, type ImportHandler} from '#services/imports'
 import {isJobActive, loadJobProgress, scheduleJob} from '#services/jobs'
+import type {ChangeTiming} from '../official/official-batch.store.ts'
 import {findUploaderOffice, listHrManagedUnitIds} from '../workbook/office.ts'
 import {deleteImportRows, insertImport, personnelImports} from './import.store.ts'
 import {type ImportAction, importJobs, importPath, importsPath, isImportActionAllowed} from './import.ts'
@@ -87,8 +88,8 @@ export async function createPersonnelImportHandler({db, keys}: Deps, {actor, abi
   }
 }
 
-const enqueueJob = (tx: Tx, verb: keyof typeof importJobs, importId: string): Promise<string> =>
-  scheduleJob(tx.db, {kind: importJobs[verb], payload: {importId}, accountId: tx.actor.accountId})
+const enqueueJob = (tx: Tx, verb: keyof typeof importJobs, importId: string, timing?: ChangeTiming): Promise<string> =>
+  scheduleJob(tx.db, {kind: importJobs[verb], payload: {importId, ...timing}, accountId: tx.actor.accountId})
 
 type VersionedId = {id: string; version: number | null}
 
@@ -113,12 +114,17 @@ const eventNames = {
 } as const
 
 /** Schedules the job that previews an import again, applies it or undoes it. */
-export async function scheduleImportJob(tx: Tx, seen: VersionedId, verb: keyof typeof eventNames): Promise<string> {
+export async function scheduleImportJob(
+  tx: Tx,
+  seen: VersionedId,
+  verb: keyof typeof eventNames,
+  timing?: ChangeTiming,
+): Promise<string> {
   const row = await lockImportForAction(tx, seen, verb)
   if (verb === 'preview' && row.fileId === null) throw conflict('import.problem.noFile')
   const tooMany = verb === 'apply' ? await findExceededImportChangeLimit(tx, row.id) : null
   if (tooMany) throw buildPersonnelOrderRequiredError(tooMany)
-  const jobId = await enqueueJob(tx, verb, row.id)
+  const jobId = await enqueueJob(tx, verb, row.id, timing)
   const changes = {jobId, touched: null, ...(verb === 'preview' && {state: 'reading' as const})}
   await personnelImports.change(tx, row, changes, eventNames[verb])
   return importPath(row.id)

@@ -5,12 +5,13 @@ import {type Message, newId, readJson} from '#lib'
 import type {ImportRemark} from '#lib/tables'
 import {isJobActive, type JobProgress} from '#services/jobs'
 import {bangkokDay, daysBetween, formatInstant, type Lang} from '#thai'
-import {fact, formModel, pageHead} from '#web'
+import {type FormModel, fact, formModel, pageHead} from '#web'
 import {ordersPath} from '../order/order.ts'
 import {type ImportAction, type ImportState, importPath, importsPath, isImportActionAllowed} from './import.ts'
 import {clearedValuesMessageKey} from './import-cleared.ts'
 import {missingOfficialsMessageKey} from './import-missing.ts'
 import type {ExceededImportChangeLimit} from './import-moves.ts'
+import {datedColumnsBitmask} from './import-row.ts'
 import type {ImportTable} from './tables.ts'
 
 const formatMessage = (message: Message, t: Translate): string => t(message.key, message.values)
@@ -87,6 +88,8 @@ type ImportPageInput = {
   touched: {count: number; rows: ConflictingRowView[]} | null
   tooMany: ExceededImportChangeLimit | null
   unanswered: number
+  /** The form that applies the import. */
+  application: FormModel
   ability: Ability
   t: Translate
   lang: Lang
@@ -191,7 +194,7 @@ function buildDetails({row, fileName, t, lang}: ImportPageInput) {
  * Builds the buttons that are currently available on an import's page, such as apply or undo. Each comes with a
  * description of its effects, which the user must confirm.
  */
-function actionsOf({row, ability, tooMany, unanswered, t}: ImportPageInput, underWay: boolean) {
+function actionsOf({row, ability, tooMany, unanswered, application, t}: ImportPageInput, underWay: boolean) {
   const {created, changed, refused, version} = row
   const may = (verb: ImportAction) =>
     !underWay && isImportActionAllowed(verb, row.state) && can(ability, verb, 'Import', row)
@@ -225,7 +228,9 @@ function actionsOf({row, ability, tooMany, unanswered, t}: ImportPageInput, unde
       ],
       action: at('application'),
       danger: false,
-      form: form(),
+      form: application,
+      panelFields: row.columnsChanged & datedColumnsBitmask ? application.list : [],
+      isPanelOpen: application.errors.length > 0,
     },
     reverse: {
       ...labelsOf('reverse', t),

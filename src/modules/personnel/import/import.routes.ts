@@ -19,12 +19,12 @@ import {
   tableUploadField,
 } from '#services/imports'
 import {isJobActive, loadJobProgress} from '#services/jobs'
-import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {
   buildPager,
   type Ctx,
   type FormViewContext,
+  field,
   formGroup,
   pageHead,
   type Routes,
@@ -32,6 +32,8 @@ import {
   translatorFor,
   withQuery,
 } from '#web'
+import {buildFieldError} from '#web/fields'
+import {officialHistoryEditTypes} from '../official/change/index.ts'
 import {loadVisibleOfficialsById} from '../official/official-records.store.ts'
 import {countUnregisteredPositions} from '../position/position-fill.store.ts'
 import {createPositionsFromOfficialsPath} from '../position/position-import.ts'
@@ -101,7 +103,7 @@ function importsPage({imports, before, more, mayUpload, keptDays: retentionDays,
   return {
     ...pageHead(t('import.title'), {label: t('personnel.official.list.title'), href: '/personnel/officials'}),
     can: {upload: mayUpload},
-    form: uploadForm(shown, t),
+    form: withRefusalInSummary(shown, t),
     kept: t('import.upload.kept', {days: retentionDays}),
     guide: guideOf(t),
     example: `${importsPath}/example.xlsx`,
@@ -113,8 +115,8 @@ function importsPage({imports, before, more, mayUpload, keptDays: retentionDays,
   }
 }
 
-/** Returns the upload form with any refusal in its error summary, because the page has no callout for refusals. */
-function uploadForm({form, state: {refused}}: FormViewContext, t: Translate) {
+/** Returns a form with any refusal in its error summary, because the page has no callout for refusals. */
+function withRefusalInSummary({form, state: {refused}}: FormViewContext, t: Translate) {
   if (!refused) return form
   const text = t(refused.key, refused.values)
   return {...form, errors: [{href: null, text}], summary: {title: text, items: []}}
@@ -146,6 +148,16 @@ const guideOf = (t: Translate) =>
 
 const pageSize = 20
 
+const timingFields = {
+  manner: field.radios(officialHistoryEditTypes, 'official.manner', {label: 'import.timing.manner', optional: true}),
+  since: field.date({
+    label: 'import.timing.since',
+    help: 'import.timing.sinceHelp',
+    optional: true,
+    shownIf: {field: 'manner', is: ['change']},
+  }),
+}
+
 /** Routes to upload a workbook, and to preview, apply, undo and delete its import. */
 export function importRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'import'})
@@ -161,15 +173,32 @@ export function importRoutes(router: Routes, deps: Deps): void {
     ...buildImportFormOptions(deps, 'officials'),
   })
   router.get(`${importsPath}/example.xlsx`, (ctx) => sendExample(ctx))
-  listRoutes(router, deps, {
-    path: `${importsPath}/:id`,
+  form('application', {
+    path: importPath(':id'),
+    postTo: `${importPath(':id')}/application`,
+    load: (ctx: Ctx) => load(ctx, deps),
+    fields: timingFields,
+    values: () => ({manner: 'change', since: deps.clock.today()}),
+    version: ({version}) => version,
+    check: ({manner, since}) =>
+      manner !== 'correction' && since && since > deps.clock.today()
+        ? [buildFieldError('since', 'import.timing.ahead')]
+        : [],
     view: 'personnel/import/show',
-    page: (ctx) => loadImport(ctx, deps),
+    model: (row, shown, ctx) => loadImport(ctx, deps, row, shown),
+    run: (tx, {id}, {manner, since}, {version}) =>
+      scheduleImportJob(
+        tx,
+        {id, version},
+        'apply',
+        manner === 'correction' ? {manner} : {manner: 'change', since: since ?? tx.today},
+      ),
+    redirect: (location) => location,
+    flash: 'import.said.planned',
   })
   router.get(`${importsPath}/:id/refused.xlsx`, (ctx) => sendRefused(ctx, deps))
   for (const [noun, verb] of [
     ['preview', 'preview'],
-    ['application', 'apply'],
     ['reversal', 'reverse'],
     ['removal', 'remove'],
   ] as const)
@@ -200,8 +229,7 @@ async function load(ctx: Ctx, deps: Deps): Promise<ImportTable> {
   return orNotFound(await personnelImports.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
 }
 
-async function loadImport(ctx: Ctx, deps: Deps) {
-  const row = await load(ctx, deps)
+async function loadImport(ctx: Ctx, deps: Deps, row: ImportTable, shown: FormViewContext) {
   const {caller, lang} = ctx.state
   const job = row.jobId ? await loadJobProgress(deps.db, row.jobId) : null
   const {namesOf} = await loadImportUnitLookup(deps.db, caller.ability)
@@ -220,7 +248,7 @@ async function loadImport(ctx: Ctx, deps: Deps) {
   const fill = [{text: t('positionImport.fill.title'), href: createPositionsFromOfficialsPath}]
   const rows = await loadImportPreviewRows(deps, row, ctx.query)
   return {
-    ...importPage({...seen, touched, tooMany, unanswered}),
+    ...importPage({...seen, touched, tooMany, unanswered, application: withRefusalInSummary(shown, t)}),
     reading,
     // Once the rows can be read, they show the result of the column mapping, so the mapping itself is folded.
     showsMapping: reading !== null && (reading.unsent || (reading.unfolded && row.rowsRead === 0)),

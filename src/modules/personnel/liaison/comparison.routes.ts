@@ -56,6 +56,7 @@ const decisionFields = {
   ...bulkSelectionFields,
   right: field.custom({kind: 'radios'}, requiredChoice(sides)),
   since: field.date({help: 'comparison.sinceHelp', optional: true}),
+  isCorrection: field.checkbox({label: 'comparison.isCorrection', optional: true}),
   ...unusualValueConfirmationFields,
 }
 
@@ -87,7 +88,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     widgets: ({system}, t, ctx) =>
       readRequest(ctx).state === 'open'
         ? {right: {options: sides.map((value) => ({value, label: t(`comparison.right.${value}`, {system})}))}}
-        : {right: null, since: null},
+        : {right: null, since: null, isCorrection: null},
     view: 'personnel/liaison/comparison',
     model: (row, shown, ctx) =>
       comparisonPage(ctx, deps, row, {...shown, form: hideUnusedConfirmationCheckbox(shown.form, shown.state)}),

@@ -38,7 +38,13 @@ import {deleteExternalEntryMarks, listOrdersAwaitingDataEntry, selectExternalEnt
 import {comparisons} from './liaison.ts'
 import type {ComparisonDifference, OrderLineDataEntryReceipt} from './tables.ts'
 
-type Decision = {right: 'ours' | 'theirs'; since: Day | null; [unusualConfirmationField]?: boolean; ticks: RowSelection}
+type Decision = {
+  right: 'ours' | 'theirs'
+  since: Day | null
+  isCorrection?: boolean
+  [unusualConfirmationField]?: boolean
+  ticks: RowSelection
+}
 
 /** The maximum number of personnel files corrected in one request. Larger corrections should use an import. */
 const maxCorrectedFiles = 200
@@ -46,7 +52,8 @@ const maxCorrectedFiles = 200
 /**
  * Resolves the selected differences between the personnel register and an external system's export, by recording which
  * side is right. Either all are resolved or none. Users cannot resolve differences about themselves. `input.since` is
- * the date on which position, pay or status changed; without it, the old value is treated as a mistake.
+ * the date on which position, pay or status changed. It is required unless `input.isCorrection` says that the old value
+ * was a mistake.
  * @returns the number of differences decided
  * @throws Refusal `not-found`, `conflict` or `invalid`
  */
@@ -87,6 +94,11 @@ async function changeDifferenceStates(
     comparisons.tell(tx, {id, unitId}, 'settled', {before: {state: was}, after: {name, about, state}})
 }
 
+const datedFields: readonly string[] = Object.values(fieldsByOfficialHistoryKind).flat()
+
+const replacesDatedValue = ({about, ours}: ComparisonDifference): boolean =>
+  Boolean(ours) && about !== 'positionSince' && datedFields.includes(about)
+
 type Source = {system: string; fileName: string}
 
 async function applyExportValues(
@@ -103,6 +115,9 @@ async function applyExportValues(
     throw invalidField('right', 'comparison.problem.tooMany', {most: maxCorrectedFiles})
   if (since === null && rows.some(({about}) => about === 'onlyHere'))
     throw invalidField('since', 'comparison.problem.leftOn')
+  if (since !== null && decision.isCorrection) throw invalidField('since', 'comparison.problem.changeOrCorrection')
+  if (since === null && !decision.isCorrection && rows.some(replacesDatedValue))
+    throw invalidField('since', 'comparison.problem.changeOrCorrection')
   const how = {
     since,
     confirming,

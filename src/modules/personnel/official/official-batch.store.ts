@@ -16,7 +16,7 @@ import {createPositionResolver} from '../position/position-link.store.ts'
 import {needsPositionLookup} from '../position/position-link.ts'
 import type {OfficialHistoryRow, PostingColumns} from '../tables.ts'
 import {loadDatedRowsInForce} from './moment/moment.store.ts'
-import {saveFormerCategory, supersedeDatedRows} from './official-file.store.ts'
+import {officialHistoryTables, saveFormerCategory, supersedeDatedRows} from './official-file.store.ts'
 import {
   nationalIdIndex,
   type OfficialRow,
@@ -109,12 +109,21 @@ const newDatedRow = (officialId: string, validFrom: Day | null, {now}: Times): O
 export type OfficialChange = {row: OfficialRow; values: OfficialValues; positionId?: string | null}
 
 /**
- * Updates several officials and their history. The caller must have locked their rows. A new posting starts on
- * `positionSince` if that is known, while a new salary or status starts today. Existing history rows for the same dates
- * are superseded.
+ * When new values took effect. A change applies from `since`, which is not in the future. A correction replaces values
+ * that were never true.
+ */
+export type ChangeTiming = {manner: 'change'; since: Day} | {manner: 'correction'}
+
+/**
+ * Updates several officials and their history. The caller must have locked their rows.
  * @returns the updated rows
  */
-export async function changeOfficials(db: Writer, changes: OfficialChange[], times: Times): Promise<OfficialRow[]> {
+export async function changeOfficials(
+  db: Writer,
+  changes: OfficialChange[],
+  times: Times,
+  timing: ChangeTiming = {manner: 'change', since: times.today},
+): Promise<OfficialRow[]> {
   const named = ({row, values}: OfficialChange) => ({...values, positionId: row.positionId})
   const isAnew = ({row, values}: OfficialChange) => needsPositionLookup(row, values)
   const postNamed = await createPositionResolver(db, changes.filter(isAnew).map(named))
@@ -128,95 +137,104 @@ export async function changeOfficials(db: Writer, changes: OfficialChange[], tim
     return {row: change.row, next: {...values, changedAt: times.now, version: change.row.version + 1}}
   })
   await updateOfficialRows(db, changed)
-  await changePostings(db, changes, postOf, times)
+  await changePostings(db, changes, postOf, times, timing)
   const paid = changes.filter(({row, values}) => row.salary !== values.salary)
-  await supersedeFrom(db, 'officialSalary', paid, times)
+  const salaries = await startDatedRows(db, 'salary', paid, times, () => timing)
   await insertMany(
     db,
     'officialSalary',
-    paid.map(({row, values}) => ({...newDatedRow(row.id, times.today, times), salary: values.salary})),
+    salaries.map(({dated, values}) => ({...dated, salary: values.salary})),
   )
-  await changeStatuses(db, changes, times)
+  const stated = changes.filter(({row, values}) => resolveOfficialStatus(row) !== resolveOfficialStatus(values))
+  // A change from 'left service' to 'serving elsewhere' only explains the departure, so it keeps the departure's date.
+  const statuses = await startDatedRows(db, 'status', stated, times, ({row, values}) =>
+    row.status === leftServiceStatus && resolveOfficialStatus(values) === servingElsewhereStatus
+      ? {manner: 'correction'}
+      : timing,
+  )
+  await insertMany(
+    db,
+    'officialStatus',
+    statuses.map(({dated, values}) => ({...dated, ...toStoredOfficialStatus(resolveOfficialStatus(values))})),
+  )
   return changed.map(({next}) => next)
 }
 
 /**
- * Writes changed statuses, effective today. A change from 'left service' to 'serving elsewhere' only explains the
- * departure, so it keeps the departure's date.
+ * Returns the start date of a row that follows or corrects `latest`. A change starts no earlier than the latest row or
+ * the first appointment, so that the history stays in date order.
  */
-async function changeStatuses(db: Writer, changes: OfficialChange[], times: Times): Promise<void> {
-  const stated = changes.filter(({row, values}) => resolveOfficialStatus(row) !== resolveOfficialStatus(values))
-  const movers = stated.filter(
-    ({row, values}) => row.status === leftServiceStatus && resolveOfficialStatus(values) === servingElsewhereStatus,
-  )
-  const exits = await loadDatedRowsInForce(
-    db,
-    'officialStatus',
-    movers.map(({row}) => row.id),
-    times.today,
-  )
-  await supersedeDatedRows(
-    db,
-    'status',
-    [...exits.values()].map(({id}) => String(id)),
-    times.now,
-  )
-  await supersedeFrom(db, 'officialStatus', stated, times)
-  const since = (id: string) => (exits.has(id) ? (exits.get(id)?.validFrom as Day | null) : times.today)
-  await insertMany(
-    db,
-    'officialStatus',
-    stated.map(({row, values}) => ({
-      ...newDatedRow(row.id, since(row.id), times),
-      ...toStoredOfficialStatus(resolveOfficialStatus(values)),
-    })),
-  )
+function findStartDate(timing: ChangeTiming, latest: Day | null, enteredOn: Day, today: Day): Day | null {
+  if (timing.manner === 'correction') return latest
+  return [timing.since, latest ?? '', enteredOn < today ? enteredOn : today].sort().at(-1) ?? null
 }
 
-type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'
+/** Dates the new salary or status row of each official, and supersedes the row that has the same start date. */
+async function startDatedRows(
+  db: Writer,
+  kind: 'salary' | 'status',
+  changes: OfficialChange[],
+  times: Times,
+  timingOf: (change: OfficialChange) => ChangeTiming,
+) {
+  const ids = changes.map(({row}) => row.id)
+  const inForce = await loadDatedRowsInForce(db, officialHistoryTables[kind], ids, times.today)
+  const superseded: string[] = []
+  const added = changes.map((change) => {
+    const {row, values} = change
+    const latest = inForce.get(row.id) as OfficialHistoryRow | undefined
+    const from = findStartDate(timingOf(change), latest?.validFrom ?? null, values.enteredOn, times.today)
+    if (latest?.validFrom === from && latest.pending !== 1) superseded.push(latest.id)
+    return {dated: newDatedRow(row.id, from, times), values}
+  })
+  await supersedeDatedRows(db, kind, superseded, times.now)
+  return added
+}
 
 /**
- * Marks the officials' posting, salary or status rows that start today or later as superseded. Scheduled changes that
- * have not been applied yet (`pending`) are left alone.
+ * Writes changed postings. A new `positionSince` dates the posting, but only a correction may move the posting back
+ * over earlier ones. Values that only fill empty fields complete the latest posting.
  */
-async function supersedeFrom(db: Writer, table: DatedTable, changes: OfficialChange[], {now, today}: Times) {
-  const ids = changes.map(({row}) => row.id)
-  await inBatches(ids, (batch) =>
-    db
-      .updateTable(table)
-      .set({supersededAt: now})
-      .where('officialId', 'in', batch)
-      .where('supersededAt', 'is', null)
-      .where('pending', '<>', 1)
-      .where('validFrom', '>=', today)
-      .execute(),
-  )
-}
-
 async function changePostings(
   db: Writer,
   changes: OfficialChange[],
   postOf: (change: OfficialChange) => string | null,
   times: Times,
+  timing: ChangeTiming,
 ): Promise<void> {
-  const isMove = (change: OfficialChange): boolean =>
-    postOf(change) !== change.row.positionId ||
-    postingFields.some((field) => change.row[field] !== change.values[field])
-  const moved = changes.filter((change) => isMove(change) || change.row.positionSince !== change.values.positionSince)
-  if (moved.length === 0) return
+  const isChange = timing.manner === 'change'
+  const listChangedFields = ({row, values}: OfficialChange) =>
+    [...postingFields, ...(isChange ? (['personnelType'] as const) : [])].filter(
+      (field) => row[field] !== values[field],
+    )
+  const affected = changes.filter(
+    (change) =>
+      listChangedFields(change).length > 0 ||
+      postOf(change) !== change.row.positionId ||
+      change.row.positionSince !== change.values.positionSince,
+  )
+  if (affected.length === 0) return
   const inForce = await loadStartedPostingsByOfficial(
     db,
-    moved.map(({row}) => row.id),
+    affected.map(({row}) => row.id),
   )
   const superseded: string[] = []
   const added: (OfficialHistoryRow & PostingColumns)[] = []
-  for (const change of moved) {
+  for (const change of affected) {
     const {row, values} = change
     const known = inForce.get(row.id) ?? []
-    const moves = isMove(change)
-    const from = postingStartDate(values, times) ?? (moves ? times.today : (known[0]?.validFrom ?? null))
-    // The new posting replaces all postings that start on or after its start date. If the official did not move and
-    // only that date was corrected, it replaces the latest posting too.
+    const moves = isChange && listChangedFields(change).some((field) => row[field] !== null)
+    const stated = values.positionSince === row.positionSince ? null : postingStartDate(values, times)
+    const preceding = known[moves ? 0 : 1]
+    const from =
+      stated !== null && (!isChange || stated > (preceding?.validFrom ?? ''))
+        ? stated
+        : findStartDate(
+            moves ? timing : {manner: 'correction'},
+            known[0]?.validFrom ?? null,
+            values.enteredOn,
+            times.today,
+          )
     const replaced = known.filter(
       ({validFrom}, at) => (!moves && at === 0) || (validFrom !== null && from !== null && validFrom >= from),
     )

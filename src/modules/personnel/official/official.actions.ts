@@ -141,7 +141,11 @@ async function prepareCorrection(tx: Tx, keys: Keys, row: OfficialRow, body: Off
   if (!params.success) return {problems: [...problems, ...zodErrorToFieldErrors(params.error)], change: null}
   const rows = await loadOfficialDatedRows(tx.db, row.id)
   const unread = new Set(problems.map(({field}) => field))
-  const sent = {row, rows, values: {...values, education}, asked: groupDatedChangeInputs(params.data), today: tx.today}
+  const asked = groupDatedChangeInputs(params.data)
+  // The API lets a program send a new staff category without saying whether it is a change or a correction.
+  if (tx.actor.token && asked.posting.manner === null && values.personnelType !== row.personnelType)
+    asked.posting = {manner: 'change', since: asked.posting.since ?? tx.today}
+  const sent = {row, rows, values: {...values, education}, asked, today: tx.today}
   const change = planOfficialCorrection(sent, unread)
   problems.push(...(await listOfficialFormConfirmations(tx, body, values, row, problems)))
   if ('problems' in change) return {problems: [...problems, ...change.problems], change: null}

@@ -89,7 +89,9 @@ test('accepting a value from the national personnel system (DPIS) corrects the p
   const {deps, hr, compare, decide, shown, file, official} = await desk(t)
   const at = await compare([{...same, per_surname: 'ใจงาม', levelname_th: 'ชำนาญการพิเศษ', per_salary: '26000'}])
   t.is((await decide(`${at}?about=salary`, {right: 'theirs', since: '1/10/2569'})).status, 303)
-  t.is((await decide(at, {right: 'theirs'})).status, 303)
+  t.regex((await decide(at, {right: 'theirs'})).text, /id="f-since-error"/)
+  t.is((await decide(at, {right: 'theirs', since: '1/10/2569', isCorrection: 'yes'})).status, 422)
+  t.is((await decide(at, {right: 'theirs', isCorrection: 'yes'})).status, 303)
   t.like(await file(), {surname: 'ใจงาม', positionLevel: 'ชำนาญการพิเศษ', salary: 2_600_000, phone: official.phone})
   const paid = await deps.db
     .selectFrom('officialSalary')

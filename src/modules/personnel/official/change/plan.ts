@@ -80,6 +80,10 @@ export function planOfficialCorrection(
     if ('problem' in plan) problems.push(plan.problem)
     else if (plan.step) steps.push({kind, step: plan.step, values: newValues})
   }
+  const isCategoryUnexplained =
+    params.posting.manner === null && !unread.has('personnelType') && newValues.personnelType !== row.personnelType
+  if (isCategoryUnexplained && !problems.some(({field}) => field === 'postingManner'))
+    problems.push({field: 'postingManner', message: {key: 'official.file.mannerMissing'}})
   const later = steps.filter(({step}) => step.pending === 1 || step.isOvertaken).map(({kind}) => kind)
   if (later.includes('posting') && newValues.personnelType !== row.personnelType)
     problems.push({field: 'postingSince', message: {key: 'official.file.typeNow'}})

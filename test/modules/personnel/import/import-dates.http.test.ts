@@ -1,0 +1,102 @@
+import test, {type ExecutionContext} from 'ava'
+import {importOfficials} from '#modules/personnel'
+import {loadDatedRowsInForce} from '#modules/personnel/official/moment/moment.store.ts'
+import {runJobs} from '#services/jobs'
+import {serve, testDeps} from '../../../support/app.ts'
+import {consoleCaller} from '../../../support/console.ts'
+import {type Fields, postOfficialCorrection} from '../../../support/modules/personnel/official-form.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {createTestPerson} from '../../../support/people.ts'
+
+type Cells = NonNullable<Parameters<typeof personnelWorkbookRow>[1]>
+
+const promoted = {positionLevel: 'ชำนาญการพิเศษ', salary: 26_000, status: 'ช่วยราชการ'}
+const before = ['ชำนาญการ', 2_547_000, 'ปฏิบัติราชการ']
+const after = ['ชำนาญการพิเศษ', 2_600_000, 'ช่วยราชการ']
+
+async function register(t: ExecutionContext, first: Cells = {}) {
+  const deps = await testDeps(t)
+  const unitId = (await insertExampleUnits(deps)).id('จังหวัดมุกดาหาร')
+  const hr = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
+  const workbook = (cells: Cells) => buildPersonnelWorkbook([personnelWorkbookRow(1, {...first, ...cells})])
+  const command = async (cells: Cells) => importOfficials(deps, await consoleCaller(deps), await workbook(cells))
+  await command({})
+  const {id} = await deps.db.selectFrom('official').select('id').executeTakeFirstOrThrow()
+  const rowOn = async (table: Parameters<typeof loadDatedRowsInForce>[1], day: string) =>
+    (await loadDatedRowsInForce(deps.db, table, [id], day)).get(id)
+  async function preview(cells: Cells) {
+    const file = {field: 'file', name: 'ก.xlsx', bytes: await workbook(cells)}
+    const path = String((await hr.upload('/personnel/imports', {}, file)).location).split('?')[0] ?? ''
+    await runJobs(deps)
+    async function post(noun: string, typed: Fields = {}) {
+      const {version} = (await hr.getJson(path)).json()
+      const answer = await hr.post(`${path}/${noun}`, {version: String(version), ...typed})
+      await runJobs(deps)
+      return answer
+    }
+    return {post, html: (await hr.get(path)).text}
+  }
+  return {
+    hr,
+    id,
+    command,
+    preview,
+    rowOn,
+    valuesOn: async (day: string) => [
+      (await rowOn('officialPosting', day))?.positionLevel,
+      (await rowOn('officialSalary', day))?.salary,
+      (await rowOn('officialStatus', day))?.status,
+    ],
+  }
+}
+
+test('an import that changes only the level leaves the staff list of an earlier year as it was', async (t) => {
+  const {hr, command} = await register(t)
+  t.like(await command({positionLevel: 'ชำนาญการพิเศษ'}), {changed: 1, questions: {length: 0}})
+  const listed = async (query: string) =>
+    JSON.stringify((await hr.getJson(`/personnel/officials${query}`)).json().items)
+  t.regex(await listed(''), /ชำนาญการพิเศษ/)
+  t.regex(await listed('?asOf=2023-06-01'), /ชำนาญการ(?!พิเศษ)/)
+  t.like(await command({positionLevel: 'ชำนาญการพิเศษ'}), {unchanged: 1})
+})
+
+test('the preview asks once for the date of the changes, and undoing the import restores the history', async (t) => {
+  const {preview, valuesOn} = await register(t)
+  t.notRegex((await preview({phone: '042-111-111'})).html, /name="since"/)
+  const {html, post} = await preview(promoted)
+  t.is(html.match(/name="since"/g)?.length, 1)
+  t.deepEqual(await listHtmlValidationErrors(html), [])
+  for (const since of ['1/10/2570', 'soon'])
+    t.regex((await post('application', {manner: 'change', since})).text, /id="f-since-error"/)
+  t.is((await post('application', {manner: 'change', since: '1/10/2569'})).status, 303)
+  t.deepEqual([await valuesOn('2026-09-30'), await valuesOn('2026-10-01')], [before, after])
+  await post('reversal')
+  t.deepEqual(await valuesOn('2026-10-01'), before)
+})
+
+test('an import replaces past values only if HR says that it is a correction', async (t) => {
+  const {preview, valuesOn} = await register(t)
+  await (await preview(promoted)).post('application', {manner: 'correction'})
+  t.deepEqual(await valuesOn('2023-06-01'), after)
+})
+
+test('a position date in a workbook does not move a promotion back over the earlier position', async (t) => {
+  const {command, valuesOn} = await register(t)
+  await command({...promoted, positionSince: '2026-10-01'})
+  t.like(await command({...promoted, positionSince: '2020-01-01'}), {changed: 1})
+  t.deepEqual(await valuesOn('2023-06-01'), before)
+})
+
+test('a new staff category is a change from a date in an import, and the edit form asks which it is', async (t) => {
+  const {hr, id, command, rowOn} = await register(t, {
+    personnelType: 'พนักงานราชการ',
+    positionType: null,
+    positionLevel: null,
+  })
+  const personnelType = 'ลูกจ้างประจำ'
+  t.regex((await postOfficialCorrection(hr, id, {personnelType})).text, /id="f-postingManner-error"/)
+  t.like(await command({personnelType}), {changed: 1})
+  t.like(await rowOn('officialPosting', '2023-06-01'), {formerPersonnelType: 'พนักงานราชการ'})
+})
