@@ -21,7 +21,6 @@ const exceptions: [RegExp, string][] = [
   [/^\/audit\/matrix-library subject$/, 'a subject without rows leads to the first subject, which the page names'],
   [/^\/indicators year$/, 'the list of one’s own indicators has no filter, but the links of its tabs have a year'],
   [/^\/recorded-later\/print /, 'the monthly sheet takes only a month'],
-  [/^\/personnel\/officials\/retirements\/print (from|to)\./, 'the announcement is always of a whole year'],
 ]
 const isException = (path: string, name: string) => exceptions.some(([pattern]) => pattern.test(`${path} ${name}`))
 

@@ -1,6 +1,7 @@
 // Adds sorting and counting to the page of a list.
 
-import {createObjectCache} from '#lib'
+import type {Translate} from '#core'
+import {createObjectCache, invalid} from '#lib'
 import {buildPager, type Ctx, markModelReusable, parseQueryParams, translatorFor, withQuery} from '#web'
 import {type ListSource, readSortedFilteredRows} from './arrange-rows.ts'
 import {buildGroupCountsTable, buildSortAndGroupChips, buildSortAndGroupMenus} from './arrangement.page.ts'
@@ -36,6 +37,8 @@ type ListModel = {
   search?: {keep: readonly HiddenField[]} | null
   filters?: Link | {keep: readonly HiddenField[]} | null
   export?: object | null
+  /** The address of the list's printout. */
+  print?: unknown
   /**
    * The column headings, for a table whose columns are defined by the view model. A heading with a `name` becomes a
    * link that sorts by that column.
@@ -151,6 +154,24 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
   }
 }
 
+/**
+ * Applies the sorting and selection of a list's page to its printout. `rows` is null if none is requested.
+ * `conditions` names each selection, so that the paper says which rows it has.
+ * @throws Refusal invalid
+ */
+export async function arrangePrintedRows<Row>(ctx: Ctx, source: ListSource<Row>, t: Translate) {
+  const query = parseQueryParams(ctx)
+  const problems = validateArrangement(query, source.columns)
+  if (problems.length > 0) throw invalid(problems)
+  const arrangement = {...parseListSortAndGrouping(query, source.columns), countBy: []}
+  const chips = buildSortAndGroupChips({source, arrangement: {...arrangement, sort: null}, linkTo: () => '', t})
+  return {
+    rows: await readSortedFilteredRows(source, arrangement),
+    conditions: chips.map(({label}) => label),
+    parameters: toSortAndGroupParams(arrangement),
+  }
+}
+
 /** Returns the address of a list's export with the given arrangement. Of several exports, the first is taken. */
 function findExportHref(page: ListModel, parameters: [string, string][]): string | undefined {
   const link = (Array.isArray(page.export) ? page.export[0] : page.export) as Partial<Link> | null | undefined
@@ -163,7 +184,7 @@ function withArrangement(href: string, parameters: [string, string][]): string {
   return withQuery(target, [...own, ...parameters])
 }
 
-/** Adds parameters to those links and forms of a page that lead to the same list, its filters or its export. */
+/** Adds parameters to those links and forms of a page that lead to the same list, its filters, its export or its printout. */
 function carryParameters(page: ListModel, path: string, parameters: [string, string][]) {
   function carry<Part extends object>(part: Part): Part {
     if ('keep' in part && Array.isArray(part.keep))
@@ -176,6 +197,8 @@ function carryParameters(page: ListModel, path: string, parameters: [string, str
   return {
     chips: (page.chips ?? []).map(carry),
     export: page.export ? carry(page.export) : null,
+    ...(typeof page.print === 'string' &&
+      page.print.split('?')[0] === `${path}/print` && {print: withArrangement(page.print, parameters)}),
     ...(page.tabs && {tabs: page.tabs.map(carry)}),
     ...(page.search && {search: carry(page.search)}),
     ...(page.filters && {filters: carry(page.filters)}),

@@ -1,7 +1,7 @@
 // Lists: the page, its filters, its paging, its sorting, its counts and its export, served from one declaration.
 export type {ListSource} from './arrange-rows.ts'
 export {arrangeListRows} from './arranged-data.ts'
-export {applyListSortAndGrouping} from './arranged-list.ts'
+export {applyListSortAndGrouping, arrangePrintedRows} from './arranged-list.ts'
 export {buildSortedOrGroupedExport, splitRowsIntoBatches} from './arranged-sheet.ts'
 export {isRowSelectionParameter} from './arrangement.ts'
 export {exportSheetFile, listRoutes, sendSpreadsheetExport} from './list.routes.ts'

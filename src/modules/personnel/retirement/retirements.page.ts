@@ -220,20 +220,24 @@ function resetFilters(filter: RetirementFilter, years: readonly number[], names:
 const rangeText = ({from, to}: RetirementFilter, t: Translate): string =>
   from === to ? t('personnel.retirement.oneYear', {year: from}) : t('personnel.retirement.range', {from, to})
 
-export function retirementsDocument(read: RetirementsPageData, t: Translate) {
+export function retirementsDocument(
+  read: RetirementsPageData,
+  {conditions, parameters}: {conditions: string[]; parameters: [string, string][]},
+  t: Translate,
+) {
   const {filter, years, directory, rows} = read
-  const of = [directory.get(filter.unit)?.label, ...Object.values(filter.only)].filter(Boolean).join(' ')
+  const of = [directory.get(filter.unit)?.label, ...Object.values(filter.only), ...conditions].filter(Boolean).join(' ')
   return {
     title: t('personnel.retirement.many'),
     crumbs: [],
     of,
-    sentence: sentenceOf(read, t),
+    sentence: conditions.length > 0 ? t('list.selected', {count: read.count}) : sentenceOf(read, t),
     chart: buildYearsChart(read, t),
     ahead: t('personnel.retirement.aheadOf', {from: years[0] ?? 0, to: years.at(-1) ?? 0}),
     by: t(`personnel.retirement.by.${filter.by}`),
     items: rows.map((row, at) => ({...buildRow(row, read, t), post: formatPositionName(row), place: at + 1})),
     cut: read.later ? t('personnel.retirement.cut', {count: rows.length}) : null,
-    back: withQuery(retirementsPath, retirementFilterToParams(filter, years)),
+    back: withQuery(retirementsPath, [...retirementFilterToParams(filter, years), ...parameters]),
   }
 }
 

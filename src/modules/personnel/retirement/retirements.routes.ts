@@ -2,7 +2,13 @@ import {canSome, type Deps, translator} from '#core'
 import {conflict, notFound, pluckIds} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {showDocument, showWithSignedCopies} from '#services/documents'
-import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type SpreadsheetExport} from '#services/lists'
+import {
+  applyListSortAndGrouping,
+  arrangePrintedRows,
+  buildSortedOrGroupedExport,
+  listRoutes,
+  type SpreadsheetExport,
+} from '#services/lists'
 import {arabicDigits, formatDay, fullName} from '#thai'
 import {
   buildUnfinishedWorkLinks,
@@ -111,7 +117,19 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${retirementsPath}/print`, async (ctx) => {
     const read = await readList(ctx, deps, maxPrintedRows)
-    const document = retirementsDocument(read, translator('th'))
+    const t = translator('th')
+    const question = {question: read.reading, directory: read.directory}
+    const {rows, ...selection} = await arrangePrintedRows(
+      ctx,
+      retirementsSource(deps.db, ctx.state.caller.ability, question, t),
+      t,
+    )
+    const selected = rows && {
+      rows: rows.slice(0, maxPrintedRows),
+      count: rows.length,
+      later: rows.length > maxPrintedRows,
+    }
+    const document = retirementsDocument({...read, ...selected}, selection, t)
     await showDocument(ctx, deps, 'personnel/official/retirements-print', document)
   })
   router.get(retirementNoticePath, (ctx) => printNotice(ctx, deps))

@@ -47,6 +47,16 @@ test('a retirement belongs to the fiscal year that contains the last day of serv
   t.deepEqual(listUpcomingRetirementYears('2027-01-15'), [2570, 2571, 2572, 2573, 2574, 2575, 2576, 2577, 2578, 2579])
 })
 
+test('the printed list has the rows that the page selects by date, and names the dates', async (t) => {
+  const head = await (await register(t)).sign(['hr-head'])
+  const page = (await head.getJson('/personnel/officials/retirements?from.retiresOn=2028-01-01')).json()
+  t.deepEqual(names(page), ['นายสอง ใจดี'])
+  const {text} = await head.get(page.print)
+  t.deepEqual([text.includes('นายหนึ่ง'), text.includes('นายสอง')], [false, true])
+  t.regex(text, /(2571|๒๕๗๑)<\/p>/)
+  t.is((await head.get('/personnel/officials/retirements/print?from.retiresOn=soon')).status, 422)
+})
+
 test('the list shows an official born on 1 October retiring a year before one born on 2 October', async (t) => {
   const {sign} = await register(t)
   const head = await sign(['hr-head'])
