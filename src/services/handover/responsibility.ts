@@ -68,6 +68,11 @@ export type ResponsibilityKind = {
    */
   pass?(tx: Tx, passing: ResponsibilityTransfer, deps: Deps): Promise<unknown>
   /**
+   * Set for a responsibility that other work requires, such as a role. Gives it to the successor without permission or
+   * confirmation, to find out which work waits only for it. The caller must roll the transaction back.
+   */
+  simulate?(tx: Tx, passing: Pick<ResponsibilityTransfer, 'id' | 'to' | 'day'>): Promise<void>
+  /**
    * Gives a transferred responsibility back to its original holder. Implement this only if the successor cannot simply
    * hand it back with an ordinary handover.
    */

@@ -24,6 +24,7 @@ import {
   type HandoverView,
   hashResponsibilityKey,
   listHandoverUsers,
+  listPromisedRoles,
 } from './handover.read.ts'
 import {responsibilityTransfers, selectResponsibilityTransfers} from './handover.store.ts'
 import {handoverNoticeDays, handoverPath, type ResponsibilityTransferRow} from './handover.ts'
@@ -135,13 +136,48 @@ async function listAgreedTransfers(deps: Deps, handover: Handover, choices: read
 }
 
 /**
+ * Selects the transfers that are refused only because the successor's role, which passes in the same handover, is not
+ * in force yet. They are scheduled, and wait for the role.
+ */
+async function selectAwaitingRole(deps: Deps, caller: Caller, handover: Handover, changes: HandoverChoice[], day: Day) {
+  const {from, today} = handover
+  const roles = [
+    ...(await listPromisedRoles(deps.db, handover)).filter(({key}) => !changes.some(({row}) => row.key === key)),
+    ...changes.flatMap(({row: {kind, item}, to}) =>
+      kind.simulate && to ? {kind, id: item.id, successorId: to.officialId} : [],
+    ),
+  ]
+  const choices = changes.filter(({row, way}) => row.mayPass && way === 'pass')
+  const work = choices.filter(
+    ({row, to}) => !row.kind.simulate && roles.some((role) => role.successorId === to?.officialId),
+  )
+  if (work.length === 0) return []
+  const findRefused = (tried: HandoverChoice[], assumed: typeof roles) =>
+    runAndRollBack(deps, caller, async (tx) => {
+      const then = {...tx, today: day}
+      if (day > today) await applySuccessorMoves(then, tried)
+      for (const {kind, id, successorId} of assumed)
+        await kind.simulate?.(then, {id, to: await findResponsibilityHolder(tx.db, successorId), day})
+      tx.record({type: 'personnel.succession.proposed', subject: 'Succession', subjectId: from.officialId})
+      return (await transferAll(then, deps, from, tried, day)).refused
+    })
+  const refused = await findRefused(choices, [])
+  if (!work.some((choice) => refused.has(choice))) return []
+  const refusedWithRoles = await findRefused(work, roles)
+  return work.filter((choice) => refused.has(choice) && !refusedWithRoles.has(choice))
+}
+
+/**
  * Does a dry run of a handover that is planned for `day`. `atOnce` lists the transfers that can be saved today, and
  * `refused` those that would fail on `day`. A transfer can be saved ahead of time if its responsibility type accepts a
  * future start date (`dated`) and it already succeeds today.
  */
 async function simulateHandover(deps: Deps, caller: Caller, handover: Handover, changes: HandoverChoice[], day: Day) {
   const {from, today} = handover
-  const choices = changes.filter(({row, way}) => row.mayPass && (way === 'pass' || way === 'end'))
+  const awaitingRole = await selectAwaitingRole(deps, caller, handover, changes, day)
+  const choices = changes
+    .filter(({row, way}) => row.mayPass && (way === 'pass' || way === 'end'))
+    .filter((choice) => !awaitingRole.includes(choice))
   if (day === today || choices.length === 0) return {atOnce: choices, refused: new Map<HandoverChoice, Message>()}
   const dated = choices.filter(({row}) => row.kind.dated)
   const tooEarly = (await runAndRollBack(deps, caller, (tx) => transferAll(tx, deps, from, dated, day))).refused

@@ -22,6 +22,7 @@ import {
   type HandoverUser,
   listHandoverUsers,
   listOutdatedTransfersToReview,
+  listPromisedRoles,
   readHandover,
 } from './handover.read.ts'
 import {
@@ -103,6 +104,9 @@ async function runDueTransfer(deps: Deps, system: Caller, {handover, row, entry,
     })
   } catch (error) {
     const problem = explainTransferRefusal(error)
+    // The transfer is tried again when the successor's role has been confirmed or refused.
+    const current = sender && !row.kind.simulate ? await readHandover(deps, system, from.officialId) : null
+    if (current && (await listPromisedRoles(deps.db, current)).some(({successorId}) => successorId === id)) return
     await withUnchangedSuccession(deps, system, entry, (tx) =>
       setSuccessionState(tx, handover, entry, 'failed', problem),
     )
@@ -126,7 +130,9 @@ function findNextStep(handover: Handover, person: HandoverUser): HandoverStep | 
     (follows && undone.some(({entry}) => !entry.secret))
   )
     return 'undone'
-  return all.includes('proposed') ? 'waiting' : null
+  const awaitsRole = ({item, entry, state}: HandoverRow) =>
+    state === 'agreed' && entry && entry.fromDay <= today && (item.mayPass(ability) || (follows && !item.secret))
+  return all.includes('proposed') || rows.some(awaitsRole) ? 'waiting' : null
 }
 
 async function buildNotice(deps: Deps, handover: Handover) {

@@ -213,6 +213,22 @@ export async function findCallerForScheduledHandover(
   return null
 }
 
+/** Lists the roles that are to pass to a successor, but are not yet confirmed or in force. */
+export async function listPromisedRoles(db: Reader, {from, kinds, rows, done}: Handover) {
+  const promised = rows.flatMap(({key, kind, item, entry, state}) =>
+    kind.simulate && entry?.successorId && (state === 'proposed' || state === 'agreed')
+      ? {key, kind, id: item.id, successorId: entry.successorId}
+      : [],
+  )
+  for (const {kind: name, itemKey: key, successorId, setback} of done) {
+    const kind = kinds.get(name)
+    if (!kind?.simulate || !successorId || setback !== 'waiting') continue
+    for (const {id} of (await kind.back?.of(db, from, translator('th'))) ?? [])
+      if (hashResponsibilityKey(name, id) === key) promised.push({key, kind, id, successorId})
+  }
+  return promised
+}
+
 export const canArrangeHandover = ({from}: Handover, {ability}: HandoverUser): boolean =>
   can(ability, 'handOver', 'Official', {id: from.officialId, unitId: from.unitId})
 

@@ -1,10 +1,10 @@
 // Hands a role over to a successor, and undoes such a handover.
-import {loadRecordEvents, type Tx} from '#core'
-import {conflict, Refusal} from '#lib'
+import {loadRecordEvents, rowById, type Tx} from '#core'
+import {conflict, newId, Refusal} from '#lib'
 import type {ResponsibilityTransfer} from '#services/handover'
 import {addDays, type Day} from '#thai'
 import {applyGrantChange, grantRole, hasSameRoleAndScope, loadGrant, revokeGrant} from './role-grant.actions.ts'
-import {lockUnrevokedGrants} from './role-grant.store.ts'
+import {insertGrant, lockUnrevokedGrants} from './role-grant.store.ts'
 import {findUncoveredPeriods, getGrantEndDate, grantPeriodsOverlap} from './role-grant.ts'
 
 /**
@@ -28,6 +28,17 @@ export async function handOverGrant(tx: Tx, {id, to, day, reason}: Responsibilit
   // handover again, or be restored later so that both the old holder and the successor have it.
   const ended = await loadGrant(tx, id)
   if ((ended.toDay ?? day) >= day) await applyGrantChange(tx, ended, {toDay: lastDay}, 'end-set', {reason})
+}
+
+/** Stores the successor's grant as if it were confirmed, in a transaction that the caller rolls back. */
+export async function simulateGrantHandover(
+  tx: Tx,
+  {id, to, day}: Pick<ResponsibilityTransfer, 'id' | 'to' | 'day'>,
+): Promise<void> {
+  const grant = await rowById(tx.db, 'roleGrant', id)
+  if (!grant || !to?.accountId) return
+  const inForce = {fromDay: day, toDay: null, awaitsSecond: 0, revokedAt: null, revokedBy: null, endedOn: null}
+  await insertGrant(tx.db, {...grant, ...inForce, id: newId(), accountId: to.accountId})
 }
 
 /**

@@ -3,7 +3,7 @@ import {pluckIds} from '#lib'
 import type {Responsibility, ResponsibilityKind} from '#services/handover'
 import {unitNames} from '../official/person.store.ts'
 import type {RoleGrantTable} from '../tables.ts'
-import {handOverGrant, undoGrantHandover} from './grant-handover.actions.ts'
+import {handOverGrant, simulateGrantHandover, undoGrantHandover} from './grant-handover.actions.ts'
 import {hasSameRoleAndScope} from './role-grant.actions.ts'
 import {grantsOfAccount} from './role-grant.store.ts'
 import {getGrantEndDate, grantState, isSingleRecordRole} from './role-grant.ts'
@@ -47,6 +47,7 @@ const role: ResponsibilityKind = {
     return toResponsibilities(db, grants, t)
   },
   pass: handOverGrant,
+  simulate: simulateGrantHandover,
   back: {
     of: async (db, {accountId}, t) =>
       toResponsibilities(db, await grantsOfAccount(db, {accountId: accountId ?? ''}), t),

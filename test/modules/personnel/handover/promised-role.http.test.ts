@@ -1,0 +1,57 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Tx} from '#core'
+import {invalidField} from '#lib'
+import {responsibilities} from '#services/accounts/role-grant/responsibilities.ts'
+import {listRoleHolderIds} from '#services/accounts/role-grant/role-grant.store.ts'
+import type {ResponsibilityTransfer} from '#services/handover'
+import {runJobs} from '#services/jobs'
+import {setUpWorkHandoverOffice} from '../../../support/modules/personnel/handover.ts'
+
+const successor = 'มานะ ใจดี'
+
+/** Sets up a departing auditor with the real role, and with work that only an auditor may take over. */
+async function office(t: ExecutionContext) {
+  async function pass({db, today}: Tx, {id, to}: ResponsibilityTransfer) {
+    if (!(await listRoleHolderIds(db, 'auditor', today)).includes(to?.accountId ?? ''))
+      throw invalidField('ownerId', 'form.choiceUnknown')
+    await db
+      .updateTable('submission')
+      .set({location: `task ${to?.officialId}`})
+      .where('id', '=', id)
+      .execute()
+  }
+  const o = await setUpWorkHandoverOffice(t, {role: responsibilities.role, task: {pass}})
+  await o.as('auditor', o.desk.official.id)
+  const heir = await o.as(null, o.heir.id)
+  const [admin, governor] = [await o.as('administrator'), await o.as('governor')]
+  const listGrants = () =>
+    o.deps.db.selectFrom('roleGrant').selectAll().where('accountId', '=', heir.accountId).execute()
+  async function decideRole(noun: string) {
+    const [grant] = await listGrants()
+    const answer = await governor.post(`/accounts/grants/${grant?.id}/${noun}`, {version: '1', reason: 'ไม่เห็นชอบ'})
+    t.is(answer.status, 303)
+    await runJobs(o.deps)
+  }
+  return {...o, admin, listGrants, decideRole, roleKey: (await o.rows(o.chief))[0]?.key}
+}
+
+for (const fromDay of ['15/1/2570', '1/3/2570'])
+  test(`work is accepted for the person who gets the role in the same form, and passes once the role is confirmed: ${fromDay}`, async (t) => {
+    const o = await office(t)
+    t.is((await o.send(o.chief, {successor, fromDay, [`way-${o.roleKey}`]: 'leave'})).status, 422)
+    t.is((await o.send(o.chief, {successor, fromDay})).status, 303)
+    t.deepEqual(await o.listGrants(), [])
+    t.is((await o.send(o.admin)).status, 303)
+    await o.night('2027-03-01')
+    t.deepEqual([await o.heldBy(o.heir.id), await o.step(o.chief)], [[], 'waiting'])
+    await o.decideRole('confirmation')
+    t.deepEqual([await o.heldBy(o.heir.id), await o.step(o.chief)], [['task'], undefined])
+  })
+
+test('work that waits for a role becomes a failed handover when the role is rejected', async (t) => {
+  const o = await office(t)
+  await o.send(o.chief, {successor, fromDay: '15/1/2570'})
+  await o.send(o.admin)
+  await o.decideRole('refusal')
+  t.deepEqual([await o.heldBy(o.heir.id), await o.step(o.chief)], [[], 'failed'])
+})
