@@ -52,6 +52,7 @@ import {positionImports} from './position/position-import.store.ts'
 import {applyPositionImportJobName} from './position/position-import.ts'
 import {personnelRecordKinds, unitRecord} from './records.ts'
 import {personnelRecordsStartDateSource} from './records-begin.store.ts'
+import {registerInvariants} from './register.invariants.ts'
 import {rebuildPersonnelSearchKeys} from './renew-keys.ts'
 import {rosterSheet} from './roster/roster.export.ts'
 import {savedRosterLists} from './roster/roster.ts'
@@ -283,6 +284,7 @@ export const personnel: Module = {
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject, leaveRuleSubject],
   documents,
+  invariants: [...registerInvariants],
   officeHolders: listOfficeHoldersFromRegister,
   departedOfficials: listPermanentlyDepartedIds,
   livePages: {

@@ -13,6 +13,7 @@ import {createSalaryScoreImportHandler} from './line/scores.actions.ts'
 import {syncRoundsWithOrders} from './order/settle.actions.ts'
 import {salaryPanels} from './panel.ts'
 import {syncSalaryScreening} from './round/round.actions.ts'
+import {roundDateOrder} from './round/round.invariants.ts'
 import {hasReadableRound, salaryRoundEntity} from './round/round.store.ts'
 import {exportLettersJobName, roundsPath, salaryRecheckJobName} from './round/round.ts'
 import {ruleSubjects} from './rule-subject/rule-subject.ts'
@@ -24,6 +25,7 @@ export const salary: Module = {
   abilities,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
   documents,
+  invariants: [roundDateOrder],
   records: {...salaryTables.record, ...salaryRoundEntity.record, ...salaryLines.record},
   ruleSubjects: [...ruleSubjects, ...calendarDuties],
   imports: {'salary-scores': createSalaryScoreImportHandler},

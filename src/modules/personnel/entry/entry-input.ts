@@ -3,6 +3,7 @@ import type {Problem} from '#lib'
 import {addYears, type Day, readPersonName, readTitle} from '#thai'
 import {buildFieldError} from '#web/fields'
 import type {EntryFormInput} from './entry.fields.ts'
+import {entryDateOrder} from './entry.invariants.ts'
 import type {EntryDetails} from './entry.ts'
 import type {EntryKind} from './entry-kind.ts'
 
@@ -29,19 +30,13 @@ export function validateFileEntry(
   {validFrom, validTo, details}: Partial<EntryFormInput>,
   {birthDate, today}: DateBounds,
 ): Problem[] {
-  const problems: Problem[] = []
+  const entry = {entryId: '', kind: kind.name, validFrom: validFrom ?? null, validTo: validTo ?? null}
+  const problems = entryDateOrder.listProblems(today, {birthDate, entries: [entry]})
   const input = byName(details)
-  if (validFrom) {
-    if (kind.name !== 'family' && validFrom < birthDate)
-      problems.push(buildFieldError('validFrom', 'official.form.beforeBirth', {day: birthDate}))
-    if (validFrom > (kind.ahead ? addYears(today, 1) : today))
-      problems.push(
-        buildFieldError('validFrom', kind.ahead ? 'official.file.sinceAhead' : 'official.form.notYet', {
-          day: validFrom,
-        }),
-      )
-  }
-  if (validTo && validFrom && validTo < validFrom) problems.push(buildFieldError('validTo', 'entry.problem.backward'))
+  if (validFrom && validFrom > (kind.ahead ? addYears(today, 1) : today))
+    problems.push(
+      buildFieldError('validFrom', kind.ahead ? 'official.file.sinceAhead' : 'official.form.notYet', {day: validFrom}),
+    )
   if (validTo && validTo > addYears(today, maxEntryYearsAhead))
     problems.push(buildFieldError('validTo', 'entry.problem.farAhead', {day: validTo}))
   if (kind.name === 'name') problems.push(...validateNameChange(input))

@@ -87,7 +87,6 @@ export async function recordEntry(
   const row = await lockEditableOfficial(tx, place)
   const {kind} = place
   if (kind.of && row.personnelType !== kind.of) throw conflict(`entry.problem.notOf.${kind.name}`)
-  await requireNoOverlap(tx, place, input, null)
   const entry = entryRow(tx, place, input, {deed: 'added', reason: null, version: 1, entryId: newId()})
   await insertEntry(tx.db, entry)
   tx.record({
@@ -113,7 +112,6 @@ export async function correctEntry(
   const {input, version, reason} = sent
   const before = await requireCurrentEntry(tx, place, entryId, version)
   if (isOrdered) assertFieldsSetByOrderUnchanged(kind, before, input)
-  await requireNoOverlap(tx, place, input, entryId)
   const after = entryRow(tx, place, input, {deed: 'corrected', reason, version: before.version + 1, entryId})
   const isSame = JSON.stringify(toEntryEventFields(before)) === JSON.stringify(toEntryEventFields(after))
   if (isSame && sent.uploads.length === 0) throw invalid([{field: '', message: {key: 'official.form.nothingChanged'}}])
@@ -144,9 +142,7 @@ export async function endEntry(
   if (kind.to === 'none') throw notFound()
   await assertManualEntryChangeAllowed(tx.db, tx.ability, {kind, row, entryId, verb: 'end'})
   const before = await requireCurrentEntry(tx, place, entryId, version)
-  if (validTo < (before.validFrom ?? row.birthDate)) throw invalidField('validTo', 'entry.problem.backward')
   const input = {validFrom: before.validFrom, validTo, details: before.details}
-  await requireNoOverlap(tx, place, input, entryId)
   const after = entryRow(tx, place, input, {deed: 'ended', reason, version: before.version + 1, entryId})
   await replaceEntryRow(tx, before, after)
   tx.record({
@@ -212,29 +208,6 @@ const entryRow = (tx: Tx, {officialId, kind}: EntryTarget, input: EntryInput, re
   supersededByName: null,
   removed: 0,
 })
-
-/**
- * Checks that an entry of an exclusive type, such as a contract, overlaps no other entry of that type.
- * @throws Refusal invalid on `validFrom`.
- */
-async function requireNoOverlap(
-  tx: Tx,
-  {officialId, kind}: EntryTarget,
-  input: EntryInput,
-  exceptEntryId: string | null,
-) {
-  if (!kind.exclusive) return
-  const others = await listOfficialEntries(tx.db, officialId, [kind.name])
-  const other = others.find(
-    ({entryId, supersededAt, validFrom, validTo}) =>
-      supersededAt === null &&
-      entryId !== exceptEntryId &&
-      (validFrom ?? '') <= (input.validTo ?? '9') &&
-      (validTo ?? '9') >= (input.validFrom ?? ''),
-  )
-  if (other)
-    throw invalidField('validFrom', 'entry.problem.overlaps', {from: other.validFrom ?? '', to: other.validTo ?? ''})
-}
 
 /** Updates the official's current name if changing a name entry from `was` to `is` results in a different name. */
 async function syncOfficialName(tx: Tx, row: OfficialRow, kind: EntryKind, {was, is, reason}: EntryChange) {

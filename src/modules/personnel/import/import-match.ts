@@ -19,6 +19,7 @@ import {findOrderThatSetValue} from '../order/ordered-values.ts'
 import {type PersonnelColumnField, personnelColumnHeading} from '../workbook/columns.ts'
 import type {OfficialsWorkbookParseResult, ParsedOfficialRow} from '../workbook/reading.ts'
 import type {FieldChange} from './import.ts'
+import {rejectDatesOutOfOrder} from './import-dates.ts'
 import type {ImportUnitLookup} from './import-directory.ts'
 import type {SuspiciousImportValueChecker} from './import-doubts.ts'
 import {pickChangedValues} from './import-effect.ts'
@@ -178,7 +179,7 @@ export async function* planImportRows(db: Reader, matching: MatchContext, lock =
       planOne(read, stored.get(indexes[from + at] ?? '') ?? null, ability, directory, today),
     )
     const allowed = await rejectOrderConflicts(db, await retainDegrees(db, compared), directory.namesOf, today)
-    const settled = await doubts.settle(db, allowed, formerIds)
+    const settled = await rejectDatesOutOfOrder(db, await doubts.settle(db, allowed, formerIds), today)
     const planned = settled.map((row, at): PlannedImportRow => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
     await warnOfPosts(planned)
     await warnOfNamesakes(planned)

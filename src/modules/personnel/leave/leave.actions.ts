@@ -33,7 +33,7 @@ import {
   validateLeaveWithinService,
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
-import {validateLeaveOverlap, validateLeaveRequest} from './validation.ts'
+import {validateLeaveRequest} from './validation.ts'
 import {
   canCancelOwnLeave,
   canDecideLeave,
@@ -63,6 +63,7 @@ async function buildValidatedRequest(
   person: OfficialLeaveProfile,
   input: LeaveInput & LeavePayInput,
   {askedOn, state}: Pick<LeaveTable, 'askedOn' | 'state'>,
+  stored?: Leave,
 ) {
   const request = {...toLeaveColumns(input), askedOn}
   const law = await loadLeaveLaw(deps, tx.db)
@@ -70,7 +71,7 @@ async function buildValidatedRequest(
     .results(buildLeaveRequestFacts(person, request, law), deps.lang)
     .filter(({refuses}) => refuses && state !== 'approved')
   const problems = [
-    ...validateLeaveRequest(person, request, law),
+    ...validateLeaveRequest(person, request, law, stored),
     ...breaches.slice(0, 1).map(({sentence}) => buildFieldError('to', 'leave.problem.rule', {sentence})),
   ]
   if (problems.length > 0) throw invalid(problems)
@@ -242,6 +243,7 @@ export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: C
     {...person, unitId: findUnitAtLeaveDecision(person, row.decidedOn)},
     input,
     row,
+    row,
   )
   const approvedHalves = row.state === 'approved' ? await countHalfDays(tx, request) : null
   const signing = withAbilitiesBuiltOnce(deps)
@@ -270,8 +272,6 @@ export async function withdrawLeaveEntry(
   const more = {...at, reason: input.why}
   if (input.wrong === 'leave') return removeLeave(tx, row, more)
   if (row.state === 'waiting') throw invalidField('wrong', 'leave.problem.undecided')
-  const [overlap] = validateLeaveOverlap(person, row)
-  if (overlap) throw invalid([{...overlap, field: 'wrong'}])
   const undecided = {decidedOn: null, decidedByName: null, remark: null, approvedHalves: null, ...noCancellation}
   await leaves.change(tx, row, {...undecided, signedAs: null, asSigned: null, state: 'waiting'}, 'reopened', more)
 }

@@ -28,7 +28,7 @@ import {
   omitLeaveFromProfile,
   validateLeaveWithinService,
 } from './person.ts'
-import {validateLeaveOverlap} from './validation.ts'
+import {listLeaveConflicts} from './validation.ts'
 import {canCancelOwnLeave, canDecideLeave, hasLeavePermission, isLeaveAwaitingDecision} from './waiting.ts'
 
 const tones = {waiting: 'attention', approved: 'good', refused: 'neutral', cancelled: 'neutral'} as const
@@ -104,9 +104,7 @@ function noticesOf(row: LeaveRow, calendar: Calendar, lang: Lang, t: Translate) 
 function warningsOf(person: OfficialLeaveProfile, row: LeaveRow, law: LeaveLaw, t: Translate) {
   const others = omitLeaveFromProfile(person, row.id)
   const messages = [
-    ...[...validateLeaveOverlap(others, row), ...validateLeaveWithinService(person, row, '')].map(
-      ({message}) => message,
-    ),
+    ...[...listLeaveConflicts(others, row), ...validateLeaveWithinService(person, row, '')].map(({message}) => message),
     ...(row.state === 'waiting' ? listUnpaidLeaveWarnings(others, row, law) : []),
     ...listLeaveApprovalWarnings(others, row, law),
   ]

@@ -143,6 +143,18 @@ async function loadBatch(
   }))
 }
 
+/** Loads those of the officials who have any leave. The profiles do not say which half-years are complete. */
+export async function loadProfilesWithLeave(db: Reader, ids: string[]): Promise<OfficialLeaveProfile[]> {
+  const rows = await db
+    .selectFrom('officialLeave')
+    .select('officialId')
+    .distinct()
+    .where('officialId', 'in', ids)
+    .execute()
+  const withLeave = rows.map(({officialId}) => officialId)
+  return withLeave.length > 0 ? loadBatch(db, withLeave, () => []) : []
+}
+
 /** Loads officials with their service history, leave and leave totals, keyed by id. Does not check permissions. */
 export async function loadOfficialLeaveProfiles(
   db: Reader,

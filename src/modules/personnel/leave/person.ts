@@ -67,11 +67,13 @@ export const findLeavePostingOnDate = ({postings}: OfficialLeaveProfile, day: Da
 export const findUnitAtLeaveDecision = (person: OfficialLeaveProfile, decidedOn: Day | null): string =>
   (decidedOn && findLeavePostingOnDate(person, decidedOn)?.unitId) || person.unitId
 
-export const servedElsewhereDuring = ({elsewhere = []}: OfficialLeaveProfile, period: LeaveDateRange) =>
-  overlapsServiceBreak(elsewhere, period)
+export const servedElsewhereDuring = (
+  {elsewhere = []}: Pick<OfficialLeaveProfile, 'elsewhere'>,
+  period: LeaveDateRange,
+) => overlapsServiceBreak(elsewhere, period)
 
 export function validateLeaveWithinService(
-  person: OfficialLeaveProfile,
+  person: Pick<OfficialLeaveProfile, 'breaks' | 'elsewhere'>,
   {fromDay, toDay}: LeaveSpan,
   field: string,
 ): Problem[] {

@@ -2,13 +2,18 @@ import type {Problem} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {buildFieldError} from '#web/fields'
 import type {LeaveRequest} from './balance.ts'
-import {canCountLeaveDays, countLeaveDays, isConflictingLeave, type Leave} from './days.ts'
+import {canCountLeaveDays, countLeaveDays, type Leave} from './days.ts'
 import type {LeaveLaw} from './law.ts'
+import {leaveWithinService} from './leave.invariants.ts'
 import {findLastServiceBreak, type OfficialLeaveProfile, validateLeaveWithinService} from './person.ts'
 
-export function validateLeaveOverlap({leaves}: OfficialLeaveProfile, leave: Leave): Problem[] {
-  const there = leaves.find((other) => isConflictingLeave(other, leave))
-  return there ? [buildFieldError('from', 'leave.problem.overlap', {from: there.fromDay, to: there.toDay})] : []
+/**
+ * Lists the conflicts of one leave with the first appointment and with the leave in `person`. Those that `stored`
+ * already has are left out.
+ */
+export function listLeaveConflicts(person: OfficialLeaveProfile, leave: Leave, stored?: Leave): Problem[] {
+  const including = (own: Leave) => ({...person, leaves: [...person.leaves, {...own, id: ''}]})
+  return leaveWithinService.listProblems(leave.fromDay, including(leave), stored ? including(stored) : person)
 }
 
 /**
@@ -19,11 +24,14 @@ export function validateLeaveRequest(
   person: OfficialLeaveProfile,
   request: LeaveRequest,
   {calendar}: LeaveLaw,
+  stored?: Leave,
 ): Problem[] {
   const {kind, fromDay, toDay, birthOn, ceremonyOn, returnedFrom} = request
-  const problems = [...validateLeaveOverlap(person, request), ...validateLeaveWithinService(person, request, 'to')]
+  const problems = [
+    ...listLeaveConflicts(person, request, stored),
+    ...validateLeaveWithinService(person, request, 'to'),
+  ]
   const add = (field: string, key: string) => problems.push(buildFieldError(field, `leave.problem.${key}`))
-  if (fromDay < person.enteredOn) add('from', 'beforeEntry')
   if (birthOn !== null && fromDay < birthOn) add('birthOn', 'beforeBirth')
   if (ceremonyOn && (ceremonyOn < fromDay || ceremonyOn > toDay)) add('ceremonyOn', 'ceremonyOutside')
   if (returnedFrom && !findLastServiceBreak(person)) add('returnedFrom', 'noReturn')

@@ -132,7 +132,7 @@ export function assertCanCorrectOfficial(tx: Pick<Tx, 'actor' | 'ability'>, row:
 
 /** Validates the correction form and returns the planned change with any problems. */
 async function prepareCorrection(tx: Tx, keys: Keys, row: OfficialRow, body: OfficialFormBody) {
-  const {values, problems} = readOfficialForm(body, tx.today, false)
+  const {values, problems} = readOfficialForm(body, tx.today, false, row)
   const params = datedChangeSchema.safeParse({...body})
   problems.push(...(await validateOfficialUnit(tx, values.unitId, row.unitId)))
   problems.push(...(await validateNationalIdUnique(tx, keys, values, row)))

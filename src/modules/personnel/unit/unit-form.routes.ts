@@ -20,18 +20,11 @@ import {buildFieldError} from '#web/fields'
 import {describeLatestChange, latestChangeCorrectionFields, validateLatestChangeCorrection} from '../latest-change.ts'
 import {officialsPath} from '../official/official.ts'
 import {positionsPath} from '../position/position.ts'
-import {
-  closeUnit,
-  createUnit,
-  loadUnitClosureBlockers,
-  mergeUnit,
-  moveUnit,
-  renameUnit,
-  unitChangeCorrection,
-} from './unit.actions.ts'
+import {closeUnit, createUnit, mergeUnit, moveUnit, renameUnit, unitChangeCorrection} from './unit.actions.ts'
 import {newUnitFields, unitChangeDateField, unitMoveFields, unitRenameFields} from './unit.fields.ts'
 import {allUnits, findVisibleUnit, loadLatestUnitState} from './unit.store.ts'
 import {collectUnitSubtree, exampleUnitsCsvUrl, type Unit, unitKinds, unitsPath} from './unit.ts'
+import {loadUnitClosureBlockers} from './unit-closure.store.ts'
 import {buildUnitDirectory, sortSiblingUnits, type UnitDirectory} from './unit-directory.ts'
 import {unitImportFormat} from './unit-table-form.ts'
 

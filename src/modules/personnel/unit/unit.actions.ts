@@ -1,18 +1,17 @@
 // Opens, changes, merges and closes units.
-import {type Action, assertVersionUnchanged, hasChangedFields, isDuplicateKeyError, type Reader, type Tx} from '#core'
-import {conflict, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
+import {type Action, assertVersionUnchanged, hasChangedFields, isDuplicateKeyError, type Tx} from '#core'
+import {conflict, invalid, invalidField, newId, orNotFound} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {rewriteLetterhead} from '#services/settings'
 import type {Day} from '#thai'
 import type {LatestChangeInput} from '../latest-change.ts'
 import {leftServiceStatus} from '../official/official-status.ts'
 import {moveMergedUnitPositions} from '../position/position.actions.ts'
-import {countUnitPositions} from '../position/position-merger.store.ts'
 import type {UnitStateTable} from '../tables.ts'
 import type {NewUnit, UnitMoveInput, UnitRenameInput} from './unit.fields.ts'
+import {unitTree} from './unit.invariants.ts'
 import {
   allUnits,
-  countUnitStaff,
   findVisibleUnit,
   insertUnitState,
   insertUnits,
@@ -114,7 +113,7 @@ export async function createUnit(tx: Tx, {since, ...input}: NewUnit): Promise<st
   }
   const dayWrong = validateUnitChangeDate(since, parent.openedOn, tx.today)
   const problems = [...validateUnitPlacement(units, unit, unit), ...(dayWrong ? [dayWrong] : [])]
-  if (isUnitNameTaken(units, unit)) problems.push({field: 'name', message: {key: 'personnel.unit.nameTaken'}})
+  problems.push(...unitTree.listProblems(tx.today, {...unit, units}))
   if (problems.length > 0) throw invalid(problems)
   requireParentPermission(tx, units, unit.reportsToId)
   await rejectDuplicateAbbreviation(insertUnits(tx.db, [unit], tx.now))
@@ -126,8 +125,7 @@ export async function createUnit(tx: Tx, {since, ...input}: NewUnit): Promise<st
 /** Renames a unit from a day on, or corrects a mistake in its name. @throws Refusal as `changeUnit` */
 export async function renameUnit(tx: Tx, id: string, input: UnitRenameInput): Promise<void> {
   const {name, abbreviation, ministry, manner, since, version} = input
-  const {unit, units} = await loadUnit(tx, id, version, 'rename')
-  if (isUnitNameTaken(units, {...unit, name})) throw invalidField('name', 'personnel.unit.nameTaken')
+  const {unit} = await loadUnit(tx, id, version, 'rename')
   const isChange = manner === 'change'
   const when = {since: isChange ? since : null, verb: isChange ? 'renamed' : 'corrected'}
   await changeUnit(tx, unit, {name, abbreviation, ministry}, when)
@@ -167,35 +165,18 @@ export async function moveUnit(tx: Tx, id: string, {since, version, ...input}: U
   if (unit.kind === 'province') throw conflict('personnel.unit.provinceStays')
   const place = {parentId: input.parentId, reportsToId: input.reportsToId ?? input.parentId}
   const problems = validateUnitPlacement(units, unit, place)
-  if (isUnitNameTaken(units, {...unit, parentId: place.parentId}))
-    problems.push({field: 'parentId', message: {key: 'personnel.unit.nameTakenThere'}})
+  for (const {message} of unitTree.listProblems(tx.today, {...unit, ...place, units}, {...unit, units}))
+    problems.push({field: 'parentId', message})
   if (problems.length > 0) throw invalid(problems)
   requireParentPermission(tx, units, place.parentId)
   requireParentPermission(tx, units, place.reportsToId)
   await changeUnit(tx, unit, place, {since, verb: 'moved'})
 }
 
-/** What prevents a unit from being closed: its people, its posts, and the open units that belong or report to it. */
-export async function loadUnitClosureBlockers(db: Reader, unit: Unit, units: readonly Unit[]) {
-  const inside = units.filter(
-    (each) => each.closedOn === null && (each.parentId === unit.id || each.reportsToId === unit.id),
-  )
-  return {
-    people: await countUnitStaff(db, unit.id, leftServiceStatus),
-    posts: await countUnitPositions(db, unit.id),
-    units: inside,
-  }
-}
-
 /** Closes an empty unit on a day. @throws Refusal conflict with the number of people, posts and units in it */
 export async function closeUnit(tx: Tx, id: string, {since, version}: {since: Day; version: number}): Promise<void> {
-  const {unit, units} = await loadUnit(tx, id, version, 'close')
+  const {unit} = await loadUnit(tx, id, version, 'close')
   if (unit.kind === 'province') throw conflict('personnel.unit.provinceStays')
-  const inside = await loadUnitClosureBlockers(tx.db, unit, units)
-  if (inside.people > 0 || inside.posts > 0 || inside.units.length > 0) {
-    const values = {people: inside.people, posts: inside.posts, units: inside.units.length}
-    throw new Refusal('conflict', {key: 'personnel.unit.notEmpty', values})
-  }
   await changeUnit(tx, unit, {closedOn: since}, {since, verb: 'closed'})
 }
 
@@ -296,7 +277,7 @@ async function withdrawChange(tx: Tx, unit: Unit, last: UnitStateTable, previous
   const {closed: _, mergedIntoId: __, ...columns} = state
   const units = await allUnits(tx.db)
   const isMisplaced = unit.kind !== 'province' && validateUnitPlacement(units, unit, state).length > 0
-  if (isMisplaced || isUnitNameTaken(units, {...unit, ...columns})) throw conflict('personnel.mistake.placeGone')
+  if (isMisplaced) throw conflict('personnel.mistake.placeGone')
   requireParentPermission(tx, units, state.parentId)
   requireParentPermission(tx, units, state.reportsToId)
   if (previous && !hasChangedFields(previous, state)) await supersedeUnitState(tx.db, last.id, tx.now)

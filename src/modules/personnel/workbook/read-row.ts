@@ -3,6 +3,7 @@
 import {parsePastedAddress} from '#lib'
 import {type CellProblem, type ImportRemark, isBlankOrDash, type TableRow} from '#lib/tables'
 import {addYears, type Day, readPhone, readThaiDate} from '#thai'
+import {isTooYoungToEnter, minEntryAgeYears} from '../official/official.invariants.ts'
 import {findUnusualOfficialValues} from '../official/unusual.ts'
 import {isSubunitWithinOffice} from '../unit/unit.ts'
 import {readCivilServantPosition} from './civil-position.ts'
@@ -27,7 +28,6 @@ import {createRowCellReader, type OfficialFieldReader} from './row-cells.ts'
 import type {ImportUnit} from './unit-lookup.ts'
 
 const maxAgeYears = 100
-const minEntryAgeYears = 15
 const yearsAhead = 1
 
 function readDayCell(text: string, field: PersonnelColumnField): CellParseResult<Day> {
@@ -63,7 +63,7 @@ function checkBirth(birth: Day, today: Day): CellParseResult<Day> {
  * Checks that the first appointment is at age 15 or later, and at most a year from today. `birth` is null if unknown.
  */
 function checkEntry(entered: Day, birth: Day | null, today: Day): CellParseResult<Day> {
-  if (birth !== null && entered < addYears(birth, minEntryAgeYears))
+  if (birth !== null && isTooYoungToEnter(birth, entered))
     return invalidCell(
       buildWorkbookImportMessage('day.entryTooYoung', {day: entered, birth, years: minEntryAgeYears}),
       buildWorkbookImportMessage('day.checkBoth'),

@@ -19,6 +19,7 @@ import {deriveLineColumns} from '../line/line.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {findRoundChanges, loadEligibilityContext, type RoundChanges} from './changes.ts'
 import {hashRoundFigures} from './read-round.ts'
+import {roundDateOrder} from './round.invariants.ts'
 import {
   deleteRoundLinesAndPools,
   listRoundPools,
@@ -64,6 +65,8 @@ export async function beginSalaryRound(
   if (await there.executeTakeFirst()) throw invalidField('round', 'salaryRound.problem.begun')
   const {main, grades} = await loadAppraisalRoundsEndingOn(tx.db, unitId, key.staffKind, salaryRoundDates(key).to)
   const lateTimesLimit = main?.announcedOn ? main.lateLimit : null
+  const isScreeningValid = roundDateOrder.check({...key, screenedOn: main?.screenedOn ?? null}, tx.today).length === 0
+  const screened = isScreeningValid ? main : undefined
   const id = await salaryRoundEntity.add(tx, 'edit', {
     unitId,
     ...key,
@@ -72,8 +75,8 @@ export async function beginSalaryRound(
     lateTimesLimit,
     limitsWrittenOn: lateTimesLimit === null ? null : (main?.announcedOn ?? null),
     committeeId: main?.committeeId ?? null,
-    screenedOn: main?.screenedOn ?? null,
-    screening: main?.screening ?? null,
+    screenedOn: screened?.screenedOn ?? null,
+    screening: screened?.screening ?? null,
     postsDeclared: stated.postsDeclared ? 1 : 0,
     conductDeclared: stated.conductDeclared ? 1 : 0,
   })
@@ -148,7 +151,6 @@ type Screening = {screenedOn: Day; screening: string}
  */
 export async function recordScreening(tx: Tx, deps: Deps, id: string, input: Screening, version: number | null) {
   const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', version)
-  assertDateUpToToday(tx, 'screenedOn', input.screenedOn, salaryRoundDates(round).frozenOn)
   const screenedFigures = round.state === 'open' ? await hashRoundFigures(deps, tx.db, round) : round.screenedFigures
   await salaryRoundEntity.change(tx, round, {...input, screenedFigures}, 'screened')
   const {ids, main} = await loadAppraisalRoundsEndingOn(

@@ -12,6 +12,7 @@ import {readNationalIdCell} from '../../workbook/read-person.ts'
 import {readBirthAndEntryDates, readNameCells, readRemainingOfficialCells} from '../../workbook/read-row.ts'
 import type {ParsedOfficial} from '../../workbook/reading.ts'
 import type {OfficialFieldReader} from '../../workbook/row-cells.ts'
+import {type OfficialDates, officialDateOrder} from '../official.invariants.ts'
 import {civilServant} from '../official.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {type Sex, sexes} from '../sex.ts'
@@ -60,9 +61,14 @@ const circumstances = z.object({
 
 /**
  * Parses and validates the form of an official. The national ID is required if `isNew`; otherwise an empty field keeps
- * the stored ID.
+ * the stored ID. Dates that are already out of order in `stored` are accepted.
  */
-export function readOfficialForm(body: OfficialFormBody, today: Day, isNew: boolean): FormReading {
+export function readOfficialForm(
+  body: OfficialFormBody,
+  today: Day,
+  isNew: boolean,
+  stored?: OfficialDates,
+): FormReading {
   const cells = formCells(body)
   const {cell, take} = cells
   const keepsId = !isNew && cell('nationalId') === ''
@@ -77,7 +83,9 @@ export function readOfficialForm(body: OfficialFormBody, today: Day, isNew: bool
   }
   if (values.unitId === '') cells.problems.push({field: 'unitId', message: {key: 'form.choiceRequired'}})
   const rest = readCircumstances(body, values, today)
-  return {values: {...values, ...rest.values} as ParsedOfficialForm, problems: [...cells.problems, ...rest.problems]}
+  const all = {...values, ...rest.values}
+  const problems = [...cells.problems, ...rest.problems, ...officialDateOrder.listProblems(today, all, stored)]
+  return {values: all as ParsedOfficialForm, problems}
 }
 
 function readSex({sex}: OfficialFormBody, problems: Problem[]): Pick<ParsedOfficialForm, 'sex'> {
@@ -121,7 +129,7 @@ function messageOf(problem: Message, hint: Message | null): Message {
   }
 }
 
-type BasicDetails = {[Field in 'personnelType' | 'birthDate' | 'enteredOn']: ParsedOfficial[Field] | undefined}
+type BasicDetails = {personnelType: ParsedOfficial['personnelType'] | undefined}
 
 /** Probation, absence and similar fields apply only to civil servants, and are dropped for others. */
 function readCircumstances(
@@ -135,7 +143,7 @@ function readCircumstances(
     read.data
   if (known.personnelType !== civilServant) {
     const values = {...emptyCircumstances, retiresOn: days.retiresOn}
-    return {values, problems: validateDates(values, known, today)}
+    return {values, problems: validateDates(values, today)}
   }
   const values = {
     ...days,
@@ -145,7 +153,7 @@ function readCircumstances(
     absenceExcused: absenceExcused === null ? null : Number(absenceExcused === 'yes'),
     noDisciplinaryCase: noDisciplinaryCase === 'yes' && days.absentSince && !days.disciplinaryCaseOpenedOn ? 1 : null,
   }
-  return {values, problems: validateDates(values, known, today)}
+  return {values, problems: validateDates(values, today)}
 }
 
 const emptyCircumstances: Circumstances = {
@@ -160,25 +168,12 @@ const emptyCircumstances: Circumstances = {
   noDisciplinaryCase: null,
 }
 
-/**
- * Validates the dates in an official's form. Retirement cannot be before birth. Probation, an absence and a
- * disciplinary case cannot start before the first appointment. The last two also cannot start in the future.
- */
-function validateDates(values: Circumstances, {birthDate, enteredOn}: BasicDetails, today: Day): Problem[] {
+/** An absence and a disciplinary case cannot start in the future. */
+function validateDates(values: Circumstances, today: Day): Problem[] {
   const problems: Problem[] = []
-  const notBefore = (field: DayField, earliest: Day | undefined, key: string) => {
-    const day = values[field]
-    if (day !== null && earliest !== undefined && day < earliest)
-      problems.push({field, message: {key, values: {day: earliest}}})
-  }
-  notBefore('retiresOn', birthDate, 'official.form.beforeBirth')
-  for (const field of ['onProbationSince', 'absentSince', 'disciplinaryCaseOpenedOn'] as const)
-    notBefore(field, enteredOn, 'official.form.beforeEntry')
   for (const field of ['absentSince', 'disciplinaryCaseOpenedOn'] as const)
     if ((values[field] ?? '') > today) problems.push({field, message: {key: 'official.form.notYet'}})
   if (values.probationExtendedAgain > values.probationExtended)
     problems.push({field: 'probationExtendedAgain', message: {key: 'official.form.notExtended'}})
   return problems
 }
-
-type DayField = 'retiresOn' | 'onProbationSince' | 'absentSince' | 'disciplinaryCaseOpenedOn'

@@ -1,0 +1,39 @@
+import {defineInvariant, type Violation} from '#core'
+import {type Day, endOfTime} from '#thai'
+import {listOfficialsOfEntries, loadEntryDates} from './entry-dates.store.ts'
+import {findEntryKind} from './entry-kind.ts'
+
+type DatedEntry = {entryId: string; kind: string; validFrom: Day | null; validTo: Day | null}
+
+const overlap = (one: DatedEntry, other: DatedEntry) =>
+  (one.validFrom ?? '') <= (other.validTo ?? endOfTime) && (other.validFrom ?? '') <= (one.validTo ?? endOfTime)
+
+/** An entry starts after the official's birth and ends after its start, and contracts do not overlap. */
+export const entryDateOrder = defineInvariant({
+  name: 'personnel.entry',
+  record: 'Official',
+  table: 'official',
+  correctedBy: 'correct',
+  touchedBy: {hears: ['OfficialEntry', 'OfficialFamily'], ids: listOfficialsOfEntries},
+  load: (db, ids) => loadEntryDates(db, ids, true),
+  check({birthDate, entries}: {birthDate: Day; entries: readonly DatedEntry[]}) {
+    const violations: Violation[] = []
+    for (const [at, entry] of entries.entries()) {
+      const {entryId: key, kind, validFrom, validTo} = entry
+      if (validFrom && validFrom < birthDate && kind !== 'family') {
+        const message = {key: 'entry.problem.beforeBirth', values: {day: birthDate}}
+        violations.push({key, field: ['validFrom', 'birthDate'], message})
+      }
+      if (validTo && validTo < (validFrom ?? (kind === 'family' ? '' : birthDate)))
+        violations.push({key, field: 'validTo', message: {key: 'entry.problem.backward'}})
+      if (!findEntryKind(kind)?.exclusive) continue
+      for (const other of entries.slice(0, at).filter((each) => each.kind === kind && overlap(each, entry)))
+        violations.push({
+          key: [key, other.entryId].sort().join(),
+          field: ['validFrom', 'validTo'],
+          message: {key: 'entry.problem.overlaps', values: {from: other.validFrom ?? '', to: other.validTo ?? ''}},
+        })
+    }
+    return violations
+  },
+})
