@@ -4,6 +4,7 @@ import {join} from 'node:path'
 import test from 'ava'
 import {openDatabase, readConfig} from '#core'
 import {readKeys} from '#lib'
+import {parseSheets} from '#lib/sheets/parse'
 import {addDays, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {encodeWindows874} from '../lib/sheets/parse/other-formats.ts'
 import {dropTrailTriggers, recordTestEvents} from '../services/seals/support.ts'
@@ -71,6 +72,28 @@ test.serial('the commands seed the units, import the personnel workbook and run 
     unchanged: 390,
     refused: 0,
   })
+})
+
+once('an import dates its changes by `--since`, and replaces the current entries with `--correction`', async (t) => {
+  const {run, folder} = await setUpCommandLineRunner(t)
+  await run('seed')
+  const file = join(folder, 'people.xlsx')
+  async function bring(salary: number, ...more: string[]) {
+    writeFileSync(file, await buildPersonnelWorkbook([personnelWorkbookRow(1, {salary})]))
+    return (await run('import', 'officials', file, ...more)).code
+  }
+  async function exportOn(day: string) {
+    const exported = join(folder, `${day}.xlsx`)
+    await run('export', 'officials', exported, '--as-of', day)
+    return JSON.stringify(await parseSheets(readFileSync(exported)))
+  }
+  t.is(await bring(25_000), 0)
+  t.is(await bring(26_000, '--since', '2099-01-01'), 2)
+  t.is(await bring(26_000, '--since', '2025-10-01', '--correction'), 2)
+  t.is(await bring(26_000, '--since', '2025-10-01'), 0)
+  t.is(await bring(26_500, '--correction'), 0)
+  t.regex(await exportOn('2025-09-30'), /\b25000\b/)
+  t.regex(await exportOn('2025-10-01'), /\b26500\b/)
 })
 
 once(

@@ -58,7 +58,8 @@ function readTiming(
 ): NonNullable<ImportOptions['timing']> {
   if (since === undefined) return correction ? {manner: 'correction'} : {manner: 'change', since: today}
   const read = readThaiDate(since)
-  if (correction || !read.ok || read.day > today) throw new UsageError('since')
+  if (correction || !read.ok || read.day > today)
+    throw new UsageError('since', {option: '--since', other: '--correction'})
   return {manner: 'change', since: read.day}
 }
 

@@ -113,6 +113,7 @@ for (const place of ['appraisal', 'salary'] as const)
 
     const forms = {appraisal: `${path}/screening/result`, salary: `${round}/screening`}
     t.is((await submitWithOverrides(hr, forms[place], {...screening, screenedOn: '21/5/2570'})).status, 422)
+    t.is((await submitWithOverrides(hr, forms[place], {...screening, screenedOn: '1/2/2570'})).status, 422)
     await save(forms[place], screening)
     t.deepEqual(await seen(), [true, true, true])
     t.like(await office.row(), {state: 'told', toldOn: '2027-05-10'})

@@ -9,6 +9,7 @@ import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/mod
 import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
+import {createApiClient} from '../../../support/services/tokens.ts'
 
 type Cells = NonNullable<Parameters<typeof personnelWorkbookRow>[1]>
 
@@ -98,5 +99,13 @@ test('a new staff category is a change from a date in an import, and the edit fo
   const personnelType = 'ลูกจ้างประจำ'
   t.regex((await postOfficialCorrection(hr, id, {personnelType})).text, /id="f-postingManner-error"/)
   t.like(await command({personnelType}), {changed: 1})
+  t.like(await rowOn('officialPosting', '2023-06-01'), {formerPersonnelType: 'พนักงานราชการ'})
+})
+
+test('a program that sends a new staff category without a manner changes it from today', async (t) => {
+  const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null}
+  const {hr, id, rowOn} = await register(t, employee)
+  const body = {personnelType: 'ลูกจ้างประจำ', reason: 'เปลี่ยนประเภท'}
+  t.is((await (await createApiClient(hr)).postJson(`/personnel/officials/${id}/correction`, body)).status, 200)
   t.like(await rowOn('officialPosting', '2023-06-01'), {formerPersonnelType: 'พนักงานราชการ'})
 })
