@@ -33,13 +33,16 @@ export function createInvariantGuard({db, today, invariants, earlier, formFields
   let effectCount = 0
   let hasSignedPaper = false
 
-  async function findTouched(from: number): Promise<FoundViolation[]> {
+  async function findTouched(from: number, isRevealing = false): Promise<FoundViolation[]> {
     const bySubject = Map.groupBy(events.slice(from), ({subject}) => subject)
     const found: FoundViolation[][] = []
     for (const invariant of invariants) {
-      const {record, touchedBy} = invariant
-      const own = bySubject.get(record)?.map(({subjectId}) => subjectId) ?? []
-      const heard = touchedBy?.hears.flatMap((subject) => bySubject.get(subject) ?? []) ?? []
+      const {record, touchedBy, revealedBy = []} = invariant
+      if (isRevealing && revealedBy.length === 0) continue
+      const select = (subject: string) =>
+        bySubject.get(subject)?.filter(({type}) => revealedBy.includes(type) === isRevealing) ?? []
+      const own = select(record).map(({subjectId}) => subjectId)
+      const heard = touchedBy?.hears.flatMap(select) ?? []
       const ids = touchedBy && heard.length > 0 ? [...own, ...(await touchedBy.ids(db, heard))] : own
       if (ids.length > 0) found.push(await findViolations(db, invariant, ids, today, true))
     }
@@ -105,6 +108,10 @@ export function createInvariantGuard({db, today, invariants, earlier, formFields
      * @throws Refusal invalid if a violation has a field, and conflict otherwise; RunAgain
      */
     async checkAfter(): Promise<Message[]> {
+      await storeViolations(
+        db,
+        (await findTouched(0, true)).filter(({asks}) => !asks),
+      )
       const found = await findTouched(0)
       if (found.length === 0) return []
       if (!earlier.atEnd) {

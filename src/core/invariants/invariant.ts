@@ -47,6 +47,8 @@ export type Invariant<State = never, S extends Subject = Subject> = Records & {
   /** The page that the task opens. The default is the record's page. */
   href?(id: string): string
   touchedBy?: TouchedRecords
+  /** Event types that only bring existing facts into the register. Their violations become tasks, and are not refused. */
+  revealedBy?: readonly string[]
   /** Loads what `check` needs for up to 500 records, in a fixed number of queries. The default is the table's rows. */
   load?(db: Reader, ids: string[]): Promise<readonly ({id: string} & NoInfer<State>)[]>
   /** A pure function, so that forms and previews can call it with values that are not stored yet. */
@@ -54,7 +56,7 @@ export type Invariant<State = never, S extends Subject = Subject> = Records & {
 }
 
 export type AnyInvariant = Records &
-  Pick<Invariant, 'name' | 'record' | 'href' | 'touchedBy' | 'check'> & {
+  Pick<Invariant, 'name' | 'record' | 'href' | 'touchedBy' | 'revealedBy' | 'check'> & {
     correctedBy: string
     load?(db: Reader, ids: string[]): Promise<readonly {id: string}[]>
   }
