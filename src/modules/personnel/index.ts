@@ -41,10 +41,12 @@ import {writeBuckets} from './official/search/index.ts'
 import {createOrderAnnexImportHandler} from './order/annex/annex.actions.ts'
 import {orderAgendaProposalKind} from './order/draft/draft.offer.ts'
 import {applyOrders} from './order/effect/effect.actions.ts'
+import {retryHeldOrders} from './order/effect/effect.hold.actions.ts'
 import {orderAbilities, orderRecords} from './order/order.record.ts'
 import {applyOrdersJob} from './order/order.ts'
 import {appointmentRuleSubject, resignationRuleSubject} from './order/rule-subject/rule-subject.ts'
 import {correctionRequestRecord} from './owner/correction-request.record.ts'
+import {positionHolders} from './position/position.invariants.ts'
 import {positions} from './position/position.store.ts'
 import {positionAbilities} from './position/position.ts'
 import {applyPositionImport, createPositionImportHandler} from './position/position-import.actions.ts'
@@ -298,6 +300,7 @@ export const personnel: Module = {
   calendar: {deadline: defaultDeadlineLabel},
   firstSteps: loadHrSetupChecklist,
   tasks: taskSources,
+  invariants: [positionHolders],
   listeners: [
     {listen: writeBuckets},
     // `alertOnOversightOfficerChanges` identifies oversight officers by their roles. It must therefore run before
@@ -306,6 +309,7 @@ export const personnel: Module = {
     {hears: ['Official', 'Order'], listen: restoreRolesAfterCorrection},
     {hears: ['Official'], listen: endRolesOnOfficialEvents},
     {hears: ['Order', 'RoleGrant'], listen: scheduleHandoverJob},
+    retryHeldOrders,
   ],
   nav,
 }

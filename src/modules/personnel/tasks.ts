@@ -1,5 +1,6 @@
 import {type Caller, can, canSome, type Deps} from '#core'
 import {formatResultKey} from '#core/rules'
+import {readJson} from '#lib'
 import {isFormerOfficial} from '#services/accounts'
 import type {WaitingDocument} from '#services/approvals'
 import {literalMessage} from '#services/briefing'
@@ -88,7 +89,10 @@ export async function listOrdersToNumber({db}: Deps, {ability}: Caller): Promise
 
 export const heldOrderTasks: TaskLoader = async ({db}, {ability}) => {
   const orders = await listHeldOrders(db, ability)
-  const items = orders.map(({id, subject}) => ({about: literalMessage(subject), form: orderPath(id)}))
+  const items = orders.map(({id, subject, heldUp}) => {
+    const {key, values} = (heldUp && readJson(heldUp)[0]?.problems[0]) || {key: 'order.problem.heldUp'}
+    return {about: {key: 'order.heldBecause', values: {...values, subject, problem: key}}, form: orderPath(id)}
+  })
   return buildSummaryTask('personnel.tile.heldOrders', orders.length, `${ordersPath}?state=in-force`, {items})
 }
 

@@ -164,11 +164,16 @@ export async function* planImportRows(db: Reader, matching: MatchContext, lock =
       await listMissingOfficialIds(db, directory, {people: new Set(indexes.concat(unread)), unitIds}),
     ),
   )
-  const warnOfPosts = await createPositionNumberChecker(db, ability, {
-    sheets: table.sheets,
-    people: new Set(indexes),
-    unitIds,
-  })
+  const checkPosts = await createPositionNumberChecker(
+    db,
+    ability,
+    {
+      sheets: table.sheets,
+      people: new Set(indexes),
+      unitIds,
+    },
+    today,
+  )
   const warnOfNamesakes = namesakeWarnings(db, ability, table.sheets)
   const formerIds = await loadFormerNationalIds(db, keys)
   for (let from = 0; from < rows.length; from += batchSize) {
@@ -179,8 +184,9 @@ export async function* planImportRows(db: Reader, matching: MatchContext, lock =
     )
     const allowed = await rejectOrderConflicts(db, await retainDegrees(db, compared), directory.namesOf, today)
     const settled = await doubts.settle(db, allowed, formerIds)
-    const planned = settled.map((row, at): PlannedImportRow => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
-    await warnOfPosts(planned)
+    const planned = (await checkPosts(settled)).map(
+      (row, at): PlannedImportRow => ({...row, nationalIdIndex: indexes[from + at] ?? ''}),
+    )
     await warnOfNamesakes(planned)
     yield planned
   }

@@ -1,18 +1,21 @@
 // Warns about position numbers in an imported workbook that match no position in the register, or that two people
-// share.
+// share. Refuses a row that takes a registered position from somebody who keeps it.
 
 import {type Ability, can, type Reader} from '#core'
 import {type Message, once} from '#lib'
 import {formatRowPositions} from '#lib/tables'
+import type {Day} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
+import {loadExpectedHoldings} from '../order/expected-holdings.store.ts'
 import {mapUnitsToDepartments} from '../position/department.ts'
+import {type ExpectedHolding, findRivalHolding} from '../position/occupancy.ts'
 import {loadPositionCandidates, type PositionCandidates, pickMatchingPosition} from '../position/position-link.store.ts'
 import {needsPositionLookup, type PositionReference, positionTitlesMatch} from '../position/position-link.ts'
 import {departmentPositionKey, holdSamePosition, listPositionNumberHolders} from '../position/shared-post.store.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {personnelColumnHeading} from '../workbook/columns.ts'
-import type {ImportRowPlan} from './import-plan.ts'
+import {formatImportedName, type ImportRowPlan} from './import-plan.ts'
 
 type Row = ImportRowPlan<OfficialRow>
 
@@ -26,15 +29,15 @@ type Posting = {row: Row; named: PositionReference; isNew: boolean}
 type WorkbookSummary = {people: ReadonlySet<string>; unitIds: ReadonlySet<string>; sheets: readonly string[]}
 
 /**
- * Creates a function that adds position number warnings to planned rows. Call it with each batch of a workbook, in
+ * Creates a function that adds position number warnings to planned rows, and returns them with its refusals. Call it with each batch of a workbook, in
  * order.
  */
-export async function createPositionNumberChecker(db: Reader, ability: Ability, file: WorkbookSummary) {
+export async function createPositionNumberChecker(db: Reader, ability: Ability, file: WorkbookSummary, today: Day) {
   const departments = mapUnitsToDepartments(await allUnits(db))
   const registered = once(() => loadOtherHolders(db, file, departments))
   const firstRows = new Map<string, number>()
   const postsByRow = new Map<number, string>()
-  return async (planned: readonly Row[]): Promise<void> => {
+  return async (planned: readonly Row[]): Promise<Row[]> => {
     const postings = planned
       .flatMap(postingOf)
       .filter(({named}) => named.positionNumber !== null && !isDepartedStatus(named.status))
@@ -43,6 +46,11 @@ export async function createPositionNumberChecker(db: Reader, ability: Ability, 
       postings.map(({named}) => named),
     )
     const register = postings.some(({isNew}) => isNew) ? await registered() : null
+    const takenIds = postings.flatMap(
+      ({named, isNew}) => (isNew && pickMatchingPosition(candidatesOf(named), named.positionTitle)?.id) || [],
+    )
+    const holdings = await loadExpectedHoldings(db, takenIds)
+    const refused = new Map<Row, Row>()
     const check = ({row, named, isNew}: Posting) => {
       const candidates = candidatesOf(named)
       const post = isNew
@@ -52,6 +60,14 @@ export async function createPositionNumberChecker(db: Reader, ability: Ability, 
       const holder = {personnelType, positionNumber, positionId: post?.id ?? null, unitId: (post ?? named).unitId}
       const seat = departmentPositionKey(holder, departments)
       const first = firstRows.get(seat)
+      // A holder who is in the workbook may leave the position in another row.
+      const stays = ({officialId, promise}: ExpectedHolding) =>
+        promise !== undefined || Boolean(register?.get(seat)?.some(({id}) => id === officialId))
+      const officialId = 'stored' in row ? row.stored.id : ''
+      const others = isNew && post ? (holdings.get(post.id) ?? []).filter(stays) : []
+      const isInEarlierRow = isNew && post && first !== undefined && postsByRow.get(first) === post.id
+      if (isInEarlierRow || findRivalHolding(others, officialId, null, today))
+        return void refused.set(row, refuseHeldPosition(row, named))
       if (post) postsByRow.set(row.row, post.id)
       if (!first) firstRows.set(seat, row.row)
       else if (holdSamePosition({positionId: postsByRow.get(first) ?? null}, holder))
@@ -65,6 +81,22 @@ export async function createPositionNumberChecker(db: Reader, ability: Ability, 
       if (!post) warn(row, named, whyUnlinked(candidates, named, ability))
     }
     postings.forEach(check)
+    return planned.map((row) => refused.get(row) ?? row)
+  }
+}
+
+function refuseHeldPosition(planned: Row, {positionNumber}: PositionReference): Row {
+  if (planned.outcome === 'refused') return planned
+  const {row, nationalId, warnings} = planned
+  const name = formatImportedName(planned.outcome === 'created' ? planned.official : planned.stored)
+  const cell = {row, column: personnelColumnHeading('positionNumber'), value: positionNumber ?? '', hint: null}
+  return {
+    outcome: 'refused',
+    row,
+    nationalId,
+    warnings,
+    name,
+    problems: [{...cell, problem: {key: 'position.problem.heldBy'}}],
   }
 }
 

@@ -4,7 +4,8 @@ import {storeFile} from '#services/files'
 import {scheduleJob} from '#services/jobs'
 import type {Upload} from '#web'
 import {createOrderMandates} from './acting/acting.actions.ts'
-import {validateOrderBeforeIssue} from './effect/effect.ts'
+import {holdOrderForPosition} from './effect/effect.hold.actions.ts'
+import {listProblemsPreventingEntry} from './effect/effect.ts'
 import {isOfficialInOrders, listOrderLines, orderById, orders} from './order.store.ts'
 import {applyOrdersJob, formatOrderNumber, grantsMandate, isDisciplinaryOrderKind, undoesAnotherOrder} from './order.ts'
 import {recordOrderSignature} from './signer.actions.ts'
@@ -24,7 +25,7 @@ export async function lockDraftOrder(tx: Tx, id: string): Promise<OrderTable> {
 export async function assertOrderIssuable(tx: Tx, order: OrderTable): Promise<void> {
   const lines = await listOrderLines(tx.db, order.id)
   if (lines.length === 0 && order.kind !== 'cancel') throw conflict('order.problem.noLines')
-  const found = await validateOrderBeforeIssue(tx.db, order, lines)
+  const found = await listProblemsPreventingEntry(tx.db, order, lines)
   if (found.length === 0) return
   throw invalid(
     found.flatMap(({place, problems}) =>
@@ -94,6 +95,7 @@ export async function putOrderInForce(tx: Tx, order: OrderTable, changes: Partia
   const after = {number: formatOrderNumber(issued), effectiveOn: order.effectiveOn}
   await orders.change(tx, order, {...changes, state: 'in-force', issued: 1}, 'issued', {after})
   if (undoesAnotherOrder(order.kind) || grantsMandate(order.kind)) await createOrderMandates(tx, issued)
+  await holdOrderForPosition(tx, order.id)
   if (order.effectiveOn <= tx.today || order.kind === 'correct')
     await scheduleJob(tx.db, {kind: applyOrdersJob, slot: applyOrdersJob})
 }

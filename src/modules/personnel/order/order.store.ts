@@ -157,6 +157,14 @@ export const listOrdersDueToApply = (db: Reader, today: Day): Promise<OrderTable
     .orderBy('id')
     .execute()
 
+export const hasHeldOrders = async (db: Reader): Promise<boolean> =>
+  (await db
+    .selectFrom('personnelOrder')
+    .select('id')
+    .where('state', '=', 'in-force')
+    .where('heldUp', 'is not', null)
+    .executeTakeFirst()) !== undefined
+
 /**
  * The start dates of an official's latest posting, salary and status. A value is null if that start date is unknown.
  */

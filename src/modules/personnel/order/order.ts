@@ -164,6 +164,11 @@ export const isCrossProvinceMove = (action: string | null): boolean => action ==
 export const vacatesPosition = ({action}: {action: OrderAction}): boolean =>
   isDepartureAction(action) || (action !== 'second' && historiesChangedByOrderAction[action].includes('posting'))
 
+/** The actions that can begin or end an official's time in a position. */
+export const holderChangingActions = (Object.keys(historiesChangedByOrderAction) as OrderAction[]).filter(
+  (action) => vacatesPosition({action}) || statusAfterOrderAction[action] === atWorkStatus,
+)
+
 /**
  * Returns the date on which a seconded official's previous posting and status apply again, or null if the change has no
  * end.
@@ -219,3 +224,7 @@ export const formatOrderNumber = (order: {number: string | null; numberYear: num
 
 /** The problems of one entry that prevent its order from being issued or applied. */
 export type OrderLineProblems = {lineId: string; place: number; officialId: string; problems: Message[]}
+
+/** Whether a problem says that a position is not free. It holds a signed order's effect, and never prevents its entry. */
+export const isPositionConflict = ({key}: Message): boolean =>
+  /^order\.problem\.post(Held|Given|Refilled|Frozen|Abolished)$/.test(key)

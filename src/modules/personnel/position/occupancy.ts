@@ -1,5 +1,5 @@
 // Works out who held a post and when, from the dated postings and statuses of officials.
-import type {Day} from '#thai'
+import {addDays, type Day} from '#thai'
 import {leftServiceStatus} from '../official/official-status.ts'
 
 /**
@@ -69,3 +69,52 @@ export function findVacancyStartDate(holdings: readonly PositionHoldingPeriod[],
   const ended = holdings.flatMap(({to}) => (to !== null && to <= today ? [to] : []))
   return ended.sort().at(-1) ?? null
 }
+
+/** A holding as it will be once the issued orders apply. `promise` is set if such an order begins it. */
+export type ExpectedHolding = PositionHoldingPeriod & {
+  /** The order's number, which is null if the order is secret. */
+  promise?: {number: string | null}
+}
+
+/** Ends the holdings on a day, and leaves out those that begin on or after it. */
+export const endHoldingsOn = <H extends PositionHoldingPeriod>(holdings: readonly H[], day: Day): H[] =>
+  holdings
+    .filter(({from}) => (from ?? '') < day)
+    .map((each) => (each.to === null || each.to > day ? {...each, to: day} : each))
+
+/** Two officials' holdings of one position that share a day. `from` is the first such day. */
+export type HoldingOverlap = {holdings: [ExpectedHolding, ExpectedHolding]; from: Day; isOver: boolean}
+
+/**
+ * Finds the overlaps among the holdings of one position, at most one for each two officials. A holding whose start is
+ * unknown is certain only from `today`, or on its last day if it has ended.
+ */
+export function findHoldingOverlaps(holdings: readonly ExpectedHolding[], today: Day): Map<string, HoldingOverlap> {
+  const startOf = ({from, to}: ExpectedHolding) => from ?? (to !== null && to <= today ? addDays(to, -1) : today)
+  const found = new Map<string, HoldingOverlap>()
+  for (const [at, one] of holdings.entries())
+    for (const other of holdings.slice(at + 1)) {
+      const from = startOf(one) > startOf(other) ? startOf(one) : startOf(other)
+      const ends = [one.to, other.to].filter((to) => to !== null)
+      if (one.officialId === other.officialId || ends.some((to) => to <= from)) continue
+      const key = [one.officialId, other.officialId].sort().join(' ')
+      if (found.get(key)?.isOver === false) continue
+      found.set(key, {holdings: [one, other], from, isOver: ends.some((to) => to <= today)})
+    }
+  return found
+}
+
+/** Finds the holding that would overlap if an official held the same position from a day on. */
+export const findRivalHolding = (
+  holdings: readonly ExpectedHolding[],
+  officialId: string,
+  from: Day | null,
+  today: Day,
+) =>
+  holdings.find(
+    (each) => findHoldingOverlaps([each, {officialId, positionId: each.positionId, from, to: null}], today).size > 0,
+  )
+
+/** Finds the day from which an issued order that is not secret gives the position to somebody. */
+export const findPromisedDate = (holdings: readonly ExpectedHolding[] = []): Day | null =>
+  holdings.find(({promise}) => promise?.number)?.from ?? null

@@ -96,7 +96,7 @@ export function positionsPage(
 }
 
 function itemOf(each: PositionWithHolders, directory: UnitDirectory, lang: Lang, t: Translate) {
-  const {row, holders, since} = each
+  const {row, holders, since, promisedFrom} = each
   const state = resolvePositionOccupancy(each)
   return {
     id: row.id,
@@ -115,6 +115,7 @@ function itemOf(each: PositionWithHolders, directory: UnitDirectory, lang: Lang,
       elsewhere: unitId === row.unitId ? null : formatWorksElsewhereNote(directory.get(unitId)?.label, t),
     })),
     vacantSince: since,
+    promised: promisedFrom && t('position.promisedFrom', {day: promisedFrom}),
     vacant: since === null ? null : t('position.vacantSince', {since: formatDay(since, lang, 'short')}),
   }
 }

@@ -10,7 +10,6 @@ import {
   linkPositionHolders,
   listPositionHistoryRows,
   loadLatestPositionState,
-  loadPositionHoldings,
   positions,
   supersedePositionState,
 } from './position.store.ts'
@@ -119,23 +118,14 @@ async function setFrozen(tx: Tx, id: string, frozen: 0 | 1, {since, reason, vers
   await saveState(tx, row, {frozen}, {since, reason, verb: frozen ? 'frozen' : 'released', wrong: []})
 }
 
-/**
- * Abolishes a position from the date `since`.
- * @throws Refusal conflict if anyone holds the position at any time after that date
- */
+/** Abolishes a position from the date `since`. */
 export async function abolishPosition(
   tx: Tx,
   id: string,
   {since, reason, version}: PositionStatusChangeInput,
 ): Promise<void> {
   const row = await lockForUpdate(tx, id, version)
-  await assertVacant(tx, id, since)
   await saveState(tx, row, {abolishedOn: since}, {since, reason, verb: 'abolished', wrong: []})
-}
-
-async function assertVacant(tx: Tx, id: string, since: Day): Promise<void> {
-  const holdings = (await loadPositionHoldings(tx.db, [id])).get(id) ?? []
-  if (holdings.some(({to}) => to === null || to > since)) throw conflict('position.problem.occupied')
 }
 
 /**
@@ -151,7 +141,6 @@ export const positionChangeCorrection = positions.correction({
     const more = {reason, before: {since: last.validFrom}}
     if (manner === 'redate' && since !== null) {
       assertNoProblems([validatePositionChangeDate(since, previous?.validFrom ?? null, tx.today)])
-      if (row.abolishedOn) await assertVacant(tx, row.id, since)
       await insertPositionState(tx.db, row, {...recorded, from: since})
       return positions.change(tx, row, {abolishedOn: row.abolishedOn && since, changedAt: tx.now}, 'redated', {
         ...more,

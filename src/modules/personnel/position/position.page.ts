@@ -28,6 +28,7 @@ type PositionPageData = {
   row: PositionTable
   holders: PositionHolder[]
   holdings: PositionHoldingPeriod[]
+  promisedFrom: string | null
   officials: ReadonlyMap<string, Named>
   states: PositionStateTable[]
   directory: UnitDirectory
@@ -36,7 +37,7 @@ type PositionPageData = {
 
 /** The page of a post: its holder, its values, its history, and what the governor may do about its holder. */
 export function positionPage(read: PositionPageData, {ability, lang, today, t}: PageViewerContext) {
-  const {row, holders, holdings, directory, states, history} = read
+  const {row, holders, holdings, promisedFrom, directory, states, history} = read
   const path = positionPath(row.id)
   const canEdit = row.abolishedOn === null && can(ability, 'edit', 'Position', row)
   const since = findVacancyStartDate(holdings, today)
@@ -64,8 +65,9 @@ export function positionPage(read: PositionPageData, {ability, lang, today, t}: 
         : since === null
           ? t('position.neverHeld')
           : t('position.vacantSince', {since: formatDay(since, lang, 'long')}),
+    promised: promisedFrom && t('position.promisedFrom', {day: promisedFrom}),
     appoint:
-      canEdit && holders.length === 0 && row.frozen === 0 && canSome(ability, 'draft', 'Order')
+      canEdit && !promisedFrom && holders.length === 0 && row.frozen === 0 && canSome(ability, 'draft', 'Order')
         ? `${appointNewcomerPath}?position=${row.id}`
         : null,
     shared: holders.length > 1 ? t('position.shared', {count: holders.length}) : null,

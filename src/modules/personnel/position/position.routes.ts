@@ -18,12 +18,14 @@ import {
 import {buildFieldError} from '#web/fields'
 import {describeLatestChange, validateLatestChangeCorrection} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
+import {loadExpectedHoldings} from '../order/expected-holdings.store.ts'
 import {
   createUnitExportEventBuilder,
   resolveExportUnitId,
   type UnitDirectory,
   unitDirectory,
 } from '../unit/unit-directory.ts'
+import {findPromisedDate} from './occupancy.ts'
 import {
   abolishPosition,
   changePosition,
@@ -281,6 +283,7 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
     row,
     holders: (await loadCurrentPositionHolders(deps.db, ability, [row.id], deps.clock.today())).get(row.id) ?? [],
     holdings,
+    promisedFrom: findPromisedDate((await loadExpectedHoldings(deps.db, [row.id])).get(row.id)),
     officials: await loadVisibleOfficialNames(deps.db, ability, ids),
     states: await listPositionHistoryRows(deps.db, row.id),
     directory: await unitDirectory(deps.db),

@@ -24,6 +24,7 @@ import {
   isPositionHeldOn,
   listPositionHoldings,
   type PositionHoldingPeriod,
+  type PostingRow,
   type StatusRow,
   startHoldingsAtEntry,
 } from './occupancy.ts'
@@ -172,6 +173,7 @@ const postingRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
     .selectFrom('officialPosting')
     .innerJoin('official', 'official.id', 'officialPosting.officialId')
     .select(['officialPosting.id', 'officialId', 'validFrom', 'officialPosting.positionId', 'enteredOn', 'createdAt'])
+    .select('retiresOn')
     .where('officialId', 'in', ids)
     .where('supersededAt', 'is', null),
 )
@@ -184,31 +186,53 @@ const statusRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
     .where('supersededAt', 'is', null),
 )
 
-/** The past, present and future holders of each of these posts, earliest first. */
-export async function loadPositionHoldings(db: Reader, ids: string[]): Promise<Map<string, PositionHoldingPeriod[]>> {
-  const wanted = new Set(ids)
-  const officials = new Set<string>()
-  await inBatches(ids, async (batch) => {
+type HolderHistory = {
+  officialId: string
+  postings: PostingRow[]
+  statuses: StatusRow[]
+  /** The day of entry, if the file was opened before it. */
+  entersOn: Day | null
+  retiresOn: Day | null
+}
+
+/** Loads the postings and statuses of all who were ever posted to these posts, and of the officials in `moreIds`. */
+export async function loadHolderHistories(db: Reader, ids: readonly string[], moreIds: readonly string[] = []) {
+  const officials = new Set(moreIds)
+  await inBatches([...ids], async (batch) => {
     const rows = await everPosted(db, {ids: batch})
     for (const {officialId} of rows) officials.add(officialId)
   })
-  const found: PositionHoldingPeriod[] = []
+  const found: HolderHistory[] = []
   await inBatches([...officials], async (batch) => {
     const [postings, statuses] = await Promise.all([postingRows(db, {ids: batch}), statusRows(db, {ids: batch})])
-    const posted = Map.groupBy(postings, ({officialId}) => officialId)
-    const stated: Map<string, StatusRow[]> = Map.groupBy(statuses, ({officialId}) => officialId)
-    for (const [id, own] of posted) {
-      const holdings = listPositionHoldings(id, own, stated.get(id) ?? [])
-      const {enteredOn, createdAt} = own[0]!
-      found.push(...(enteredOn > bangkokDay(createdAt) ? startHoldingsAtEntry(holdings, enteredOn) : holdings))
+    const stated = Map.groupBy(statuses, ({officialId}) => officialId)
+    for (const [officialId, own] of Map.groupBy(postings, ({officialId}) => officialId)) {
+      const {enteredOn, createdAt, retiresOn} = own[0]!
+      const entersOn = enteredOn > bangkokDay(createdAt) ? enteredOn : null
+      found.push({officialId, postings: own, statuses: stated.get(officialId) ?? [], entersOn, retiresOn})
     }
   })
-  const ofWanted = found.filter(({positionId}) => wanted.has(positionId))
+  return found
+}
+
+export function listHoldingsOfHistory({officialId, postings, statuses, entersOn}: HolderHistory) {
+  const holdings = listPositionHoldings(officialId, postings, statuses)
+  return entersOn ? startHoldingsAtEntry(holdings, entersOn) : holdings
+}
+
+/** Groups the holdings of the wanted posts by post, earliest first. */
+export function groupHoldingsByPosition<H extends PositionHoldingPeriod>(holdings: H[], ids: readonly string[]) {
+  const wanted = new Set(ids)
+  const ofWanted = holdings.filter(({positionId}) => wanted.has(positionId))
   return Map.groupBy(
     ofWanted.sort((a, b) => (a.from ?? '').localeCompare(b.from ?? '')),
     ({positionId}) => positionId,
   )
 }
+
+/** The past, present and future holders of each of these posts according to the personnel files, earliest first. */
+export const loadPositionHoldings = async (db: Reader, ids: string[]): Promise<Map<string, PositionHoldingPeriod[]>> =>
+  groupHoldingsByPosition((await loadHolderHistories(db, ids)).flatMap(listHoldingsOfHistory), ids)
 
 const holderRows = cached((db, ids: string[], today: Day) =>
   readInBatches(ids, (batch) =>

@@ -3,8 +3,9 @@
 import type {Ability, Deps} from '#core'
 import {pluckIds} from '#lib'
 import {listUnitAndSubunitIds, type OfficialListParams} from '../official/list/list.ts'
+import {loadExpectedHoldings} from '../order/expected-holdings.store.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
-import {findVacancyStartDate} from './occupancy.ts'
+import {findPromisedDate, findVacancyStartDate} from './occupancy.ts'
 import {loadCurrentPositionHolders, loadPositionHoldings} from './position.store.ts'
 import {listPositions, type PositionListQuery} from './position-list.store.ts'
 import {type KeysetCursor, type PositionFilter, readPositionFilter} from './position-list.ts'
@@ -13,7 +14,12 @@ import type {PositionTable} from './tables.ts'
 export type PositionHolder = NonNullable<
   Awaited<ReturnType<typeof loadCurrentPositionHolders>> extends Map<string, infer H> ? H : never
 >[number]
-export type PositionWithHolders = {row: PositionTable; holders: PositionHolder[]; since: string | null}
+export type PositionWithHolders = {
+  row: PositionTable
+  holders: PositionHolder[]
+  since: string | null
+  promisedFrom: string | null
+}
 
 export type PositionsParams = {filter: PositionFilter; directory: UnitDirectory; asks: PositionListQuery}
 
@@ -43,9 +49,11 @@ export async function withPositionHolders(
   const holders = await loadCurrentPositionHolders(db, ability, ids, today)
   const vacant = ids.filter((id) => !holders.has(id))
   const holdings = await loadPositionHoldings(db, vacant)
+  const expected = await loadExpectedHoldings(db, vacant)
   return rows.map((row) => ({
     row,
     holders: holders.get(row.id) ?? [],
     since: findVacancyStartDate(holdings.get(row.id) ?? [], today),
+    promisedFrom: findPromisedDate(expected.get(row.id)),
   }))
 }

@@ -14,6 +14,7 @@ import {allStatusesFilterValue, isDepartedStatus} from '../official/official-sta
 import type {OfficialListCursor} from '../official/search/index.ts'
 import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../official/study-leave.store.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
+import {applyExpectedOrders} from '../order/ordered-future.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
   buildRosterFilters,
@@ -196,6 +197,7 @@ function fieldsReadable(ability: Ability): RosterCellContext['may'] {
 async function detailsOn({db, keys}: Deps, ids: string[], asOf: Day | null, withNationalId: boolean) {
   const salaries = asOf === null ? null : await loadDatedRowsInForce(db, 'officialSalary', ids, asOf)
   const postings = asOf === null ? null : await loadDatedRowsInForce(db, 'officialPosting', ids, asOf)
+  if (asOf && salaries && postings) await applyExpectedOrders(db, asOf, salaries, postings)
   const details = new Map<string, RosterDetails>()
   for (const row of await selectRosterDetails(db, ids))
     details.set(row.id, {

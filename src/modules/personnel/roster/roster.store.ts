@@ -39,10 +39,7 @@ export const rosterBatchSize = 1000
  * that date.
  */
 export function loadRosterBatch(db: Reader, question: RosterQuery, asOf: Day | null, from: OfficialListCursor | null) {
-  const view =
-    asOf === null
-      ? currentOfficialsView
-      : buildPastOfficialsView({asOf, knownOn: null}, question.within, question.without)
+  const view = asOf === null ? currentOfficialsView : buildPastOfficialsView({asOf, knownOn: null}, question)
   const columns = {...view.columns, ...extraColumns, unitToday: 'official.unit_id'}
   const wider = {...view, name: `roster of ${view.name}`, columns}
   return listOfficialsWithChosenColumns<RosterRow>(db, {...question, from, back: false, limit: rosterBatchSize}, wider)

@@ -16,6 +16,7 @@ import {listEntriesAsOf, type PersonnelEntry} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
 import {buildActingAppointmentsPanel} from '../../order/acting/acting.panel.ts'
 import {listPersonnelFileOrders, ordersPanel, type PersonnelFileOrder} from '../../order/list/list.official.ts'
+import {withExpectedHistoryRows} from '../../order/ordered-future.store.ts'
 import {ownCorrectionRequestsPanel} from '../../owner/owner.page.ts'
 import {officialPositionPanel} from '../../position/position.page.ts'
 import {isPositionNumberShared} from '../../position/shared-post.store.ts'
@@ -72,7 +73,7 @@ export async function readOfficialSummary(
   return {
     row,
     may,
-    rows,
+    rows: asOf && asOf > clock.today() ? await withExpectedHistoryRows(db, row.id, rows, asOf, clock.now()) : rows,
     entries: await listOfficialEntries(db, row.id, kinds, asOf),
     orders: papers.has('order') ? await listPersonnelFileOrders(db, ability, row) : [],
     certificates: papers.has('certificate') ? await listVisibleCertificatesOfOfficial(db, ability, row) : [],

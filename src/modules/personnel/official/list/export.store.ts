@@ -7,6 +7,7 @@ import {withDerivedEducationLabel} from '../../entry/education.ts'
 import {loadNameChangeEntries} from '../../entry/entry.store.ts'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {deriveNameAsOf} from '../../entry/name-history.ts'
+import {applyExpectedOrders} from '../../order/ordered-future.store.ts'
 import {applyPostingsOnDate, loadDatedRowsInForce} from '../moment/moment.store.ts'
 import {type OfficialRow, type OfficialValues, pickOfficialValues} from '../official-row.ts'
 import {
@@ -63,6 +64,7 @@ export async function loadPastOfficialExportBatch(
   const found = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
   const salaries = await loadDatedRowsInForce(db, 'officialSalary', ids, moment.asOf, moment.knownOn)
   const postings = await loadDatedRowsInForce(db, 'officialPosting', ids, moment.asOf, moment.knownOn)
+  if (chosen.orders && moment.knownOn === null) await applyExpectedOrders(db, moment.asOf, salaries, postings)
   const names = await loadNameChangeEntries(db, ids)
   const byId = new Map((found as OfficialRow[]).map((row) => [row.id, row]))
   const officials = listed.flatMap(

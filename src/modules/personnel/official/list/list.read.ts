@@ -4,6 +4,7 @@ import {type Day, fullName, readNationalId} from '#thai'
 import {loadNameChangeEntries} from '../../entry/entry.store.ts'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {deriveNameAsOf} from '../../entry/name-history.ts'
+import {loadOrdersOverlay} from '../../order/ordered-future.store.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {loadEnteredOfficialCounts, loadEnteredOfficialsView} from '../entered.store.ts'
 import {loadFormerOfficialNames} from '../moment/moment.names.ts'
@@ -260,5 +261,6 @@ export async function buildPastOfficialListQuery(
   const {wide, shelves: buckets} = await chooseOfficialListStrategy(db, scope, everywhere, reach)
   const within = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
   const {movedInIds: without} = await loadTransfersSince(db, scope.units, asOf)
-  return {...reach, only: filter.only, within, without, wide: wide || within !== null, shelves: buckets}
+  const orders = await loadOrdersOverlay(db, asOf)
+  return {...reach, only: filter.only, within, without, orders, wide: wide || within !== null, shelves: buckets}
 }

@@ -259,9 +259,16 @@ export type PastOfficialListRow = Omit<OfficialListRow, 'unitId' | 'status'> & {
 /**
  * The options for listing staff with the posting and status that they had on a past date. `units` and `own` say which
  * officials the user may see today. `within` keeps only those who were in these units on the past date; null means any
- * unit. `without` holds the ids of officials to leave out.
+ * unit. `without` holds the ids of officials to leave out. `orders` adds the issued orders that are not yet applied.
  */
-export type PastOfficialListQuery = OfficialListQuery & {within: readonly string[] | null; without?: readonly string[]}
+export type PastOfficialListQuery = OfficialListQuery & {
+  within: readonly string[] | null
+  without?: readonly string[]
+  orders?: OrdersOverlay | null
+}
+
+/** The joins and column expressions by which unapplied orders replace the stored values. A null `status` keeps the stored one. */
+type OrdersOverlay = {joins: SqlFragment; columns: Partial<Record<keyof OfficialListRow, string>>; status: string}
 
 const pastColumns = {
   ...officialListColumns,
@@ -276,17 +283,16 @@ const pastColumns = {
 
 export async function listPastOfficials(
   db: Reader,
-  {within, without, ...question}: PastOfficialListQuery,
+  question: PastOfficialListQuery,
   moment: AsOfAndKnownDates,
 ): Promise<PastOfficialListRow[]> {
-  if (within?.length === 0) return []
-  return listOfficialsWithChosenColumns(db, question, buildPastOfficialsView(moment, within, without))
+  if (question.within?.length === 0) return []
+  return listOfficialsWithChosenColumns(db, question, buildPastOfficialsView(moment, question))
 }
 
 export function buildPastOfficialsView(
   {asOf, knownOn}: AsOfAndKnownDates,
-  within: readonly string[] | null,
-  without: readonly string[] = [],
+  {within, without = [], orders}: Pick<PastOfficialListQuery, 'within' | 'without' | 'orders'>,
 ): View<PastOfficialListRow> {
   const end = knownOn === null ? null : thaiEndOfDayTimestamp(knownOn)
   const known =
@@ -301,20 +307,28 @@ export function buildPastOfficialsView(
     and (dated.valid_from is null or dated.valid_from <= ?) order by dated.valid_from desc, dated.id desc limit 1)`
   const there = end === null ? 'official.entered_on <= ?' : 'official.entered_on <= ? and official.created_at < ?'
   const units = within ? `(${within.map(() => '?').join(', ')})` : ''
-  // First use an index to narrow the search to officials who were ever posted to these units.
-  const stood = ` and official.id in (select ever.official_id from official_posting ever where ever.unit_id in ${units})
-    and posting.unit_id in ${units}`
+  const ordered = (end === null && orders) || null
+  const status = ordered ? `coalesce(${ordered.status}, ${pastColumns.status})` : pastColumns.status
+  const columns = {...pastColumns, ...ordered?.columns, status}
+  // First use an index to narrow the search to officials who were ever posted or ordered to these units.
+  const everOrdered = ordered ? ` union select official_id from personnel_order_line where to_unit_id in ${units}` : ''
+  const stood = ` and official.id in (select ever.official_id from official_posting ever where ever.unit_id in ${units}${everOrdered})
+    and ${columns.unitId} in ${units}`
+  const unitValues = within ? [...within, ...(ordered ? within : []), ...within] : []
   return {
-    name: `officials then ${end === null}`,
-    columns: pastColumns,
-    kinds: pastColumns,
-    joins: {text: joined('posting') + joined('status'), values: [...values, ...values]},
+    name: `officials then ${end === null} ${ordered !== null}`,
+    columns,
+    kinds: columns,
+    joins: {
+      text: joined('posting') + joined('status') + (ordered?.joins.text ?? ''),
+      values: [...values, ...values, ...(ordered?.joins.values ?? [])],
+    },
     where: {
       text:
         there +
         (within ? stood : '') +
         (without.length > 0 ? ` and official.id not in (${placeholders(without)})` : ''),
-      values: [asOf, ...(end === null ? [] : [end]), ...(within ? [...within, ...within] : []), ...without],
+      values: [asOf, ...(end === null ? [] : [end]), ...unitValues, ...without],
       leads: within !== null,
     },
   }

@@ -1,11 +1,12 @@
 // Validates acting and delegation orders, and creates their mandates when they are issued.
 
 import type {Reader, Tx} from '#core'
-import type {Message} from '#lib'
+import {type Message, readJson} from '#lib'
 import {listDecisionSteps} from '#services/approvals'
 import {createMandateByOrder, endMandatesByOrder, listMandatesInPeriod} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {recordOversightAlertForOfficial} from '../../official/overseer.actions.ts'
+import {allUnits} from '../../unit/unit.store.ts'
 import {findOrderRestoredBy} from '../effect/effect.replaced.store.ts'
 import {listOrderLines, officialsByIds} from '../order.store.ts'
 import {formatOrderNumber, undoesAnotherOrder} from '../order.ts'
@@ -14,7 +15,7 @@ import {calculateMandateEndDate, parseGrantedAuthority, toMandateKind, validateM
 
 /**
  * Checks the entries of an acting or delegation order for overlapping mandates, and returns the problems by entry id.
- * Runs two queries, however many entries there are.
+ * The number of queries does not depend on the number of entries.
  */
 export async function validateActingOrderLines(
   db: Reader,
@@ -32,6 +33,11 @@ export async function validateActingOrderLines(
     // order that it corrects, because they end when this order is issued.
     ({orderId}) => orderId === null || (orderId !== order.id && orderId !== order.correctsOrderId),
   )
+  const parents = new Map((await allUnits(db)).map(({id, parentId, reportsToId}) => [id, reportsToId ?? parentId]))
+  const isWithin = (id: string | null | undefined, agencies: readonly string[]): boolean =>
+    typeof id === 'string' && (agencies.includes(id) || isWithin(parents.get(id), agencies))
+  const sharesAgency = (one: readonly string[], other: readonly string[]) =>
+    one.length === 0 || one.some((id) => isWithin(id, other)) || other.some((id) => isWithin(id, one))
   for (const line of acting) found.set(line.id, problemsOfLine(line))
   return found
 
@@ -42,7 +48,9 @@ export async function validateActingOrderLines(
     const accountId = accounts.get(line.officialId)
     if (!kind || !power || !row) return [{key: 'order.problem.powerMissing'}]
     const to = calculateMandateEndDate(line, row) ?? '9999-12-31'
-    const overlapping = others.filter(({unitId, fromDay}) => unitId === line.toUnitId && fromDay <= to)
+    const overlapping = others
+      .filter(({unitId, fromDay}) => unitId === line.toUnitId && fromDay <= to)
+      .map((other) => ({...other, sharesAgency: sharesAgency(power.agencies, readJson(other.agencies))}))
     const twice = acting.filter(
       (each) =>
         each.toUnitId === line.toUnitId &&
@@ -50,7 +58,7 @@ export async function validateActingOrderLines(
         parseGrantedAuthority(each)?.office === power.office,
     )
     return [
-      ...validateMandateOverlap(kind, power.office, accountId ?? '', overlapping),
+      ...validateMandateOverlap(kind, power, accountId ?? '', overlapping),
       ...(kind !== 'delegated' && twice.length > 1 ? [{key: 'order.problem.actingTwice'}] : []),
     ]
   }

@@ -74,22 +74,31 @@ export type OverlappingMandate = {
   orderNumber: string
   fromDay: Day
   toDay: Day | null
+  /** The document types as JSON, or null for all. */
+  matters: string | null
+  /** Whether an agency is covered by both mandates. */
+  sharesAgency: boolean
 }
 
 /**
- * Checks a new mandate against overlapping mandates. Only one person at a time may act for a head, and an office's
- * authority is delegated only once to the same person.
+ * Checks a new mandate against overlapping mandates. Only one person at a time may act for a head, and a matter of one
+ * agency is delegated only once to the same person.
  */
 export function validateMandateOverlap(
   kind: MandateKind,
-  office: Office,
+  {office, matters}: GrantedAuthority,
   accountId: string,
   others: readonly OverlappingMandate[],
 ): Message[] {
+  const sharesMatter = (other: OverlappingMandate) =>
+    other.matters === null ||
+    matters.length === 0 ||
+    readJson<string[]>(other.matters).some((it) => matters.includes(it))
+  const repeatsDelegation = (other: OverlappingMandate) =>
+    other.kind === 'delegated' && other.accountId === accountId && other.sharesAgency && sharesMatter(other)
   const clash = others.find(
     (other) =>
-      other.office === office &&
-      (kind === 'delegated' ? other.kind === 'delegated' && other.accountId === accountId : other.kind !== 'delegated'),
+      other.office === office && (kind === 'delegated' ? repeatsDelegation(other) : other.kind !== 'delegated'),
   )
   return clash ? [{key: 'order.problem.actingAlready', values: {order: clash.orderNumber, from: clash.fromDay}}] : []
 }

@@ -18,6 +18,7 @@ import {buildMandateOrderCitation, createMandatesForOrderLines} from '../acting/
 import {toOrderHeadingColumns, updateRecordedOrderNumber} from '../draft/draft.actions.ts'
 import type {OrderHeading} from '../draft/draft.fields.ts'
 import {applyOrderLines} from '../effect/effect.actions.ts'
+import {holdOrderForPosition} from '../effect/effect.hold.actions.ts'
 import {validateOrderBeforeIssue, validateOrderLines} from '../effect/effect.ts'
 import {findOrderLinesWithLaterChanges, revertOrderLines} from '../effect/effect.undo.actions.ts'
 import {
@@ -323,6 +324,7 @@ async function applyCorrectionToFiles(tx: Tx, input: LineCorrection, fieldOf: (k
     })),
   )
   if (found.length > 0) throw invalid(found.slice(0, maxNamed))
+  await holdOrderForPosition(tx, order.id)
   if (order.state === 'in-force' && order.effectiveOn <= tx.today)
     await scheduleJob(tx.db, {kind: applyOrdersJob, slot: applyOrdersJob})
 }

@@ -6,15 +6,12 @@ import {loadValidEntriesByOfficial} from '../../entry/entry.store.ts'
 import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftServiceStatus, resolveOfficialStatus, suspendedStatus} from '../../official/official-status.ts'
-import {
-  fillOrderLinesFromPositions,
-  linkOrderLinesToPositions,
-  validateOrderLinePositions,
-} from '../line/line.posts.store.ts'
+import {listPositionObstacles} from '../line/line.holders.store.ts'
+import {fillOrderLinesFromPositions, linkOrderLinesToPositions} from '../line/line.posts.store.ts'
 import {blankOrderLine, toOrderLineColumns} from '../line/line.ts'
 import {loadLatestHistoryStartDates, officialsByIds, orderLineById} from '../order.store.ts'
 import {type DisciplineAction, listHistoriesChangedByOrderLine, statusAfterOrderAction} from '../order.ts'
-import type {OrderLineTable} from '../tables.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {DisciplinaryOrderInput, DisciplinePlan} from './discipline.ts'
 
 async function loadServiceState(
@@ -123,13 +120,8 @@ async function validatePlan(
   for (const kind of kinds) if ((latest[kind] ?? '') > effectiveOn) add('day', `later.${kind}`, {day: latest[kind]})
   if (!returns || !(now.isOut || action === 'reinstate') || positionNumber === null) return problems
   const toPost: OrderLineTable = {...line, action: 'reinstate', toPositionNumber: positionNumber}
-  const found = await validateOrderLinePositions(
-    db,
-    {id: line.orderId, effectiveOn},
-    [toPost],
-    new Map([[row.id, row]]),
-  )
-  if (found.get(line.id)?.length)
+  const order = {id: line.orderId, kind: toPost.action, effectiveOn, secret: 1} as OrderTable
+  if ((await listPositionObstacles(db, order, [toPost])).length > 0)
     problems.push({about: 'post', message: {key: 'order.problem.postGone', values: {number: positionNumber}}})
   return problems
 }

@@ -21,6 +21,7 @@ import {updateOfficialRows} from '../../official/official-write.store.ts'
 import {archiveProbationAndAbsence} from '../../official/rule-subject/rule-subject.past.store.ts'
 import type {OfficialHistoryRow} from '../../tables.ts'
 import {reassignSupersededRowIds} from '../correction/correction.store.ts'
+import {listPositionObstacles} from '../line/line.holders.store.ts'
 import {linkOrderLinesToPositions} from '../line/line.posts.store.ts'
 import {
   listOrderLines,
@@ -44,8 +45,9 @@ import {planDepartmentTransfers} from '../transfer/transfer.store.ts'
 import type {DepartmentTransfer} from '../transfer/transfer.ts'
 import {prepareAppointments} from './appointment.actions.ts'
 import {endContracts} from './contract-end.actions.ts'
+import {holdOrder, holdOrderForPosition, reviewHeldOrders} from './effect.hold.actions.ts'
 import {findOrderRestoredBy, listCorrectionsWithStandingOriginal} from './effect.replaced.store.ts'
-import {getOfficialValuesAfterOrderLine, validateOrderLines} from './effect.ts'
+import {getOfficialValuesAfterOrderLine, validateOrderBeforeIssue, validateOrderLines} from './effect.ts'
 import {undoOrder} from './effect.undo.actions.ts'
 import {applyPostingToOfficialRow, findBackdatedPromotions, propagateBackdatedChanges} from './late-rows.ts'
 
@@ -53,24 +55,44 @@ import {applyPostingToOfficialRow, findBackdatedPromotions, propagateBackdatedCh
 export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
   async function attempt(id: string, step: (tx: Tx, id: string) => Promise<void>): Promise<boolean> {
     try {
-      await transact(deps, caller, (tx) => step(tx, id))
+      await transact(deps, caller, async (tx) => {
+        const problems = await tx.applyOrHold(() => step(tx, id))
+        if (problems.length > 0) throw new OrderBlockedError([{lineId: '', place: 1, officialId: '', problems}])
+      })
       return true
     } catch (error) {
       if (!(error instanceof OrderBlockedError)) throw error
-      await transact(deps, caller, (tx) => recordBlockingProblems(tx, id, error.lines))
+      await transact(deps, caller, (tx) => holdOrder(tx, id, error.lines))
       return false
     }
   }
+  await reviewHeldOrders(deps, caller)
   for (const {id} of await listCorrectionsWithStandingOriginal(deps.db)) {
     if (signal.aborted) return null
     await attempt(id, stopReplacedOrder)
   }
   let applied = 0
-  for (const {id} of await listOrdersDueToApply(deps.db, deps.clock.today())) {
-    if (signal.aborted) return null
-    if (await attempt(id, applyOrder)) applied += 1
+  const due = await listOrdersDueToApply(deps.db, deps.clock.today())
+  for (const sameDay of Map.groupBy(due, ({effectiveOn}) => effectiveOn).values()) {
+    // An order may fill a position that another order of its day vacates, so first hold those that cannot apply.
+    for (let open = sameDay.filter(({heldUp}) => heldUp === null); open.length > 1;) {
+      const passed: OrderTable[] = []
+      for (const order of open) if (await attempt(order.id, assertApplicable)) passed.push(order)
+      open = passed.length < open.length ? passed : []
+    }
+    for (const {id} of sameDay) {
+      if (signal.aborted) return null
+      if (await attempt(id, applyOrder)) applied += 1
+    }
   }
   return {applied}
+}
+
+async function assertApplicable({db}: Tx, id: string): Promise<void> {
+  const order = await orderById(db, id)
+  const isChecked = order?.state === 'in-force' && order.salaryRoundId === null
+  const problems = isChecked ? await validateOrderBeforeIssue(db, order) : []
+  if (problems.length > 0) throw new OrderBlockedError(problems)
 }
 
 /**
@@ -91,6 +113,7 @@ async function stopReplacedOrder(tx: Tx, id: string): Promise<void> {
   if (blockers.length > 0) throw new OrderBlockedError(blockers)
   await endMandatesByOrder(tx, original.id, tx.today)
   if (order.heldUp !== null && original.state !== 'cancelled') await orders.update(tx, order, {heldUp: null})
+  await holdOrderForPosition(tx, id)
 }
 
 /** Puts an order in force again after its correction was cancelled, and applies it if it is due. */
@@ -100,11 +123,12 @@ async function restoreOrder(tx: Tx, id: string): Promise<void> {
   await reassignSupersededRowIds(tx.db, await listOrderLines(tx.db, id))
   await setOrderLinesAppliedAt(tx.db, id, null)
   await orders.change(tx, order, {state: 'in-force', appliedAt: null, heldUp: null}, 'restored')
+  await holdOrderForPosition(tx, id)
   try {
     await applyOrder(tx, id)
   } catch (error) {
     if (!(error instanceof OrderBlockedError)) throw error
-    await recordBlockingProblems(tx, id, error.lines)
+    await holdOrder(tx, id, error.lines)
   }
 }
 
@@ -117,9 +141,12 @@ export async function applyOrder(tx: Tx, id: string): Promise<void> {
   if (order.state !== 'in-force' || order.effectiveOn > tx.today) return
   const original = undoesAnotherOrder(order.kind) ? await orderById(tx.db, order.correctsOrderId ?? '') : undefined
   const restored = await findOrderRestoredBy(tx.db, order)
-  const blockers = original ? await undoOrder(tx, original, order) : []
-  if (blockers.length > 0) throw new OrderBlockedError(blockers)
   const named = await listOrderLines(tx.db, order.id)
+  if (original) {
+    const taken = await listPositionObstacles(tx.db, order, named)
+    const blockers = taken.length > 0 ? taken : await undoOrder(tx, original, order)
+    if (blockers.length > 0) throw new OrderBlockedError(blockers)
+  }
   const officials = await lockOfficials(
     tx.db,
     named.map(({officialId}) => officialId),
@@ -163,17 +190,6 @@ export class OrderBlockedError extends Refusal {
     super('conflict', {key: 'order.problem.heldUp'})
     this.lines = lines
   }
-}
-
-/**
- * Saves the reasons why a personnel order could not be applied, so that HR can fix them. The order is retried every
- * night.
- */
-async function recordBlockingProblems(tx: Tx, id: string, problems: OrderLineProblems[]): Promise<void> {
-  const order = await orders.locked(tx, id, null)
-  const text = JSON.stringify(problems)
-  if (order.state !== 'in-force' || order.heldUp === text) return
-  await orders.change(tx, order, {heldUp: text}, 'held-up')
 }
 
 async function writeLineEffects(

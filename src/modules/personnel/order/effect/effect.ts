@@ -10,7 +10,7 @@ import {isNotAppointed, leftServiceStatus, toStoredOfficialStatus} from '../../o
 import {isLevelOfPositionType} from '../../position/position-level.ts'
 import {validateActingOrderLines} from '../acting/acting.actions.ts'
 import {isSalaryAmendment} from '../increase/increase.ts'
-import {validateOrderLinePositions} from '../line/line.posts.store.ts'
+import {listPositionObstacles} from '../line/line.holders.store.ts'
 import {loadSalariesFromDate} from '../line/line.store.ts'
 import {pickValuesSetByOrderLine} from '../line-values.ts'
 import {
@@ -24,6 +24,7 @@ import {
   actionsNeedingPlace,
   appointmentOrderActions,
   grantsMandate,
+  isPositionConflict,
   listHistoriesChangedByOrderLine,
   type OrderLineProblems,
   undoesAnotherOrder,
@@ -67,7 +68,6 @@ type LineValidator = {
 
 const lineValidators: readonly LineValidator[] = [
   {concerns: ({action}) => grantsMandate(action), problems: validateActingOrderLines},
-  {concerns: ({toPositionNumber}) => toPositionNumber !== null, problems: validateOrderLinePositions},
   {concerns: ({action}) => action === 'renew', problems: validateRenewalLines},
 ]
 
@@ -118,8 +118,13 @@ export async function validateOrderLines(
   found.unshift(new Map(lines.map((line) => [line.id, validateLine(line, officialStateFor(line))])))
   for (const {concerns, problems} of lineValidators)
     if (lines.some(concerns)) found.push(await problems(db, order, lines, people, replaced))
-  return byLine(lines, found)
+  return mergeByLine([...byLine(lines, found), ...(await listPositionObstacles(db, order, lines))])
 }
+
+const mergeByLine = (found: readonly OrderLineProblems[]): OrderLineProblems[] =>
+  [...Map.groupBy(found, ({lineId}) => lineId).values()]
+    .map((same) => ({...same[0]!, problems: same.flatMap(({problems}) => problems)}))
+    .sort((one, other) => one.place - other.place)
 
 const byLine = (
   lines: readonly OrderLineTable[],
@@ -146,12 +151,22 @@ export async function validateOrderBeforeIssue(
   return [...(await obstaclesOf(db, order, lines)), ...open]
 }
 
+/** Lists the problems that prevent an order's entry. A signed order is entered even if a position is not free. */
+export async function listProblemsPreventingEntry(db: Reader, order: OrderTable, lines?: OrderLineTable[]) {
+  const found = await validateOrderBeforeIssue(db, order, lines)
+  if (order.origin === 'own' && order.state !== 'approved') return found
+  return found
+    .map((line) => ({...line, problems: line.problems.filter((problem) => !isPositionConflict(problem))}))
+    .filter(({problems}) => problems.length > 0)
+}
+
 async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[]): Promise<OrderLineProblems[]> {
   if (!undoesAnotherOrder(order.kind)) return validateOrderLines(db, order, lines)
   const original = await orderById(db, order.correctsOrderId ?? '')
   const resting =
     original?.state === 'applied' ? await findOrderLinesWithLaterChanges(db, await listOrderLines(db, original.id)) : []
-  return resting.length > 0 || order.kind === 'cancel' ? resting : validateOrderLines(db, order, lines)
+  if (resting.length > 0) return resting
+  return order.kind === 'cancel' ? listPositionObstacles(db, order, []) : validateOrderLines(db, order, lines)
 }
 
 type OfficialState = {row: OfficialRow | undefined; latest: LatestOfficialHistoryStartDates; on: Day}

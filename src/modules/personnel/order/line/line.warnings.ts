@@ -109,7 +109,7 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
 
 /**
  * Finds the order entries that give an official a position number which someone else still holds. This covers only
- * numbers that are not in the position register. For registered ones, `validateOrderLinePositions` reports an error.
+ * numbers that are not in the position register. For registered ones, `listPositionObstacles` reports an error.
  */
 async function findSharedPositionNumbers(
   db: Reader,

@@ -159,7 +159,7 @@ export async function countOrdersAwaitingNumber(db: Reader, ability: Ability): P
 const queryHeldOrders = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('personnelOrder')
-    .select(['id', 'subject'])
+    .select(['id', 'subject', 'heldUp'])
     .where(rows)
     .where('state', '=', 'in-force')
     .where('heldUp', 'is not', null),

@@ -10,7 +10,7 @@ import {positions} from '../../position/position.store.ts'
 import type {PositionLevel, PositionType} from '../../position/position-level.ts'
 import type {PositionTable} from '../../position/tables.ts'
 import {draftOrder} from '../draft/draft.actions.ts'
-import {validateOrderBeforeIssue} from '../effect/effect.ts'
+import {listProblemsPreventingEntry} from '../effect/effect.ts'
 import {addOrderLine, requireOrderLineAction} from '../line/line.actions.ts'
 import {blankOrderLine} from '../line/line.ts'
 import {lockDraftOrder} from '../order.actions.ts'
@@ -89,7 +89,7 @@ export async function addNewcomer(tx: Tx, keys: Keys, orderId: string, {input, b
     toSalary: input.toSalary,
     confirmed: areUnusualValuesConfirmed(body),
   })
-  const obstacles = (await validateOrderBeforeIssue(tx.db, order)).filter((line) => line.officialId === officialId)
+  const obstacles = (await listProblemsPreventingEntry(tx.db, order)).filter((line) => line.officialId === officialId)
   const problems = obstacles.flatMap(({problems}) => problems.map((message) => ({field: 'positionId', message})))
   if (problems.length > 0) throw invalid(problems)
 }

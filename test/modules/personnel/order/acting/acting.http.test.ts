@@ -276,3 +276,14 @@ test('an official’s mandates end on the date they leave service', async (t) =>
   t.is(ended?.endedOn, '2027-01-20')
   t.is((await inForce(here, '2027-01-20')).length, 0)
 })
+
+test('a second delegation to the same person is refused only if its matters and agencies overlap with the first', async (t) => {
+  const {office, recorded, line} = await house(t)
+  const status = async (more: object) => (await recorded({}, line(more))).enforced.status
+  t.is(await status({matters: ['personnel-order']}), 303)
+  t.is(await status({matters: ['committee-letters']}), 303)
+  t.is(await status({matters: ['personnel-order'], agencies: [office.id('สำนักงานแรงงานจังหวัดมุกดาหาร')]}), 303)
+  t.is(await status({matters: ['personnel-order']}), 422)
+  t.is(await status({matters: ['personnel-order'], agencies: []}), 422)
+  t.is(await status({}), 422)
+})

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, transact} from '#core'
-import {fixedDateClock, newId, Refusal} from '#lib'
+import {fixedDateClock, newId, Refusal, readJson} from '#lib'
 import {applyDueChangesNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
@@ -9,6 +9,7 @@ import {applyOrders, OrderBlockedError} from '#modules/personnel/order/effect/ef
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import type {NewOrderLine} from '#modules/personnel/order/line/line.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
+import type {OrderLineProblems} from '#modules/personnel/order/order.ts'
 import {positionNumberSortKey} from '#modules/personnel/position/position.ts'
 import type {JobRun} from '#services/jobs'
 import {testDeps} from '../../../../support/app.ts'
@@ -54,6 +55,11 @@ const keysOf = async (t: ExecutionContext, act: Promise<unknown>) => {
   const refused = await t.throwsAsync(act, {instanceOf: Refusal})
   return refused?.problems.map(({message}) => message.key)
 }
+
+const heldKeysOf = async (deps: Deps, id: string) =>
+  readJson<OrderLineProblems[]>((await stateOf(deps, id)).heldUp ?? '[]').flatMap(({problems}) =>
+    problems.map(({key}) => key),
+  )
 
 test('a backdated order applies from its effective date, and the file keeps the earlier values', async (t) => {
   const {deps, official, other, order, night} = await house(t)
@@ -238,9 +244,10 @@ test('personnel orders cannot assign two officials to the same position on the s
   const second = await insertOfficialFromForm(deps, 2, unitId)
   const post = {toUnitId: other, toPositionNumber: '77'}
   await order(orderHeadingInput({kind: 'relocate'}), orderLineInput(official.id, post))
-  t.deepEqual(await keysOf(t, order(orderHeadingInput({kind: 'relocate'}), orderLineInput(second.id, post))), [
-    'order.problem.postGiven',
-  ])
+  t.deepEqual(
+    await heldKeysOf(deps, await order(orderHeadingInput({kind: 'relocate'}), orderLineInput(second.id, post))),
+    ['order.problem.postGiven'],
+  )
   const both = [
     orderLineInput(official.id, {...post, toPositionNumber: '78'}),
     orderLineInput(second.id, {...post, toPositionNumber: '78'}),
@@ -329,10 +336,11 @@ test('an order can fill a position only if it is not frozen and any current occu
   await order(orderHeadingInput({kind: 'relocate'}), orderLineInput(official.id, to('903')))
   await night()
   const day = {kind: 'relocate' as const, effectiveOn: '2027-02-01'}
-  t.deepEqual(await keysOf(t, order(orderHeadingInput(day), orderLineInput(second.id, to('903')))), [
+  const waiting = (await insertOfficialFromForm(deps, 4, unitId)).id
+  t.deepEqual(await heldKeysOf(deps, await order(orderHeadingInput(day), orderLineInput(waiting, to('903')))), [
     'order.problem.postHeld',
   ])
-  t.deepEqual(await keysOf(t, order(orderHeadingInput(day), orderLineInput(second.id, to('904')))), [
+  t.deepEqual(await heldKeysOf(deps, await order(orderHeadingInput(day), orderLineInput(waiting, to('904')))), [
     'order.problem.postFrozen',
   ])
   await order(
@@ -345,7 +353,10 @@ test('an order can fill a position only if it is not frozen and any current occu
   t.is((await rowOf(deps, second.id)).positionNumber, '903')
   await order(orderHeadingInput({kind: 'resign', effectiveOn: '2027-03-01'}), orderLineInput(second.id))
   t.deepEqual(
-    await keysOf(t, order(orderHeadingInput({...day, effectiveOn: '2027-02-20'}), orderLineInput(third.id, to('903')))),
+    await heldKeysOf(
+      deps,
+      await order(orderHeadingInput({...day, effectiveOn: '2027-02-20'}), orderLineInput(waiting, to('903'))),
+    ),
     ['order.problem.postHeld'],
   )
   await order(orderHeadingInput({...day, effectiveOn: '2027-03-01'}), orderLineInput(third.id, to('903')))
