@@ -44,7 +44,7 @@ import {renderPendingEnclosures, renumberMeetingPackPages} from './pack/pack.job
 import {schedulePackNumbering} from './pack/pack.listener.ts'
 import {packPageNumberingJobName} from './pack/pack.ts'
 import {panels} from './panels.ts'
-import {listResolutionsForOrder} from './register/citation.ts'
+import {listResolutionsForOrder, updateDraftOrderCitations} from './register/citation.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {resolutions} from './resolution/resolution.store.ts'
@@ -134,6 +134,7 @@ export const committee: Module = {
     seatAccessListener,
     createPartyListener(deps),
     recusalListener,
+    {hears: ['Committee', meetingSubject, agendaItemSubject, resolutionSubject], listen: updateDraftOrderCitations},
     {hears: ['Order'], listen: handleOrderSecrecyEvents},
   ],
   dispatches: {

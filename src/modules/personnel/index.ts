@@ -40,6 +40,7 @@ import {alertOnOversightOfficerChanges} from './official/overseer.actions.ts'
 import {writeBuckets} from './official/search/index.ts'
 import {createOrderAnnexImportHandler} from './order/annex/annex.actions.ts'
 import {orderAgendaProposalKind} from './order/draft/draft.offer.ts'
+import {followDraftSources} from './order/draft/draft.sources.ts'
 import {applyOrders} from './order/effect/effect.actions.ts'
 import {retryHeldOrders} from './order/effect/effect.hold.actions.ts'
 import {orderAbilities, orderRecords} from './order/order.record.ts'
@@ -52,6 +53,7 @@ import {positionAbilities} from './position/position.ts'
 import {applyPositionImport, createPositionImportHandler} from './position/position-import.actions.ts'
 import {positionImports} from './position/position-import.store.ts'
 import {applyPositionImportJobName} from './position/position-import.ts'
+import {probationEvaluationOrder} from './probation/evaluation.invariants.ts'
 import {personnelRecordKinds, unitRecord} from './records.ts'
 import {personnelRecordsStartDateSource} from './records-begin.store.ts'
 import {rebuildPersonnelSearchKeys} from './renew-keys.ts'
@@ -161,6 +163,7 @@ export {
 export {setOrderResolutionCitation} from './order/draft/draft.actions.ts'
 export {findDraftOrderForResolution} from './order/draft/draft.offer.ts'
 export type {ResolutionForOrder, ResolutionsForOrderFilter} from './order/draft/draft.resolutions.ts'
+export {followCitedResolutions} from './order/draft/draft.sources.ts'
 export type {SalaryIncreaseOrderInput} from './order/increase/increase.actions.ts'
 export {
   discardSalaryIncreaseOrder,
@@ -300,7 +303,7 @@ export const personnel: Module = {
   calendar: {deadline: defaultDeadlineLabel},
   firstSteps: loadHrSetupChecklist,
   tasks: taskSources,
-  invariants: [positionHolders],
+  invariants: [positionHolders, probationEvaluationOrder],
   listeners: [
     {listen: writeBuckets},
     // `alertOnOversightOfficerChanges` identifies oversight officers by their roles. It must therefore run before
@@ -310,6 +313,7 @@ export const personnel: Module = {
     {hears: ['Official'], listen: endRolesOnOfficialEvents},
     {hears: ['Order', 'RoleGrant'], listen: scheduleHandoverJob},
     retryHeldOrders,
+    followDraftSources,
   ],
   nav,
 }

@@ -17,6 +17,9 @@ const selectPassedResolutions = (db: Reader) =>
     .select(['meeting.number', 'meeting.year', 'committee.name as committeeName'])
     .where('resolution.carried', '=', 1)
 
+export const listPassedResolutions = (db: Reader, ids: string[]) =>
+  selectPassedResolutions(db).where('resolution.id', 'in', ids).execute()
+
 /** Selects the units of the provinces whose orders the user may draft. */
 const selectUnitsOfDrafter = (db: Reader, ability: Ability) =>
   db

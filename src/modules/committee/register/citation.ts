@@ -1,5 +1,11 @@
 // How a personnel order cites a resolution, and HR's tasks for the resolutions that need an order.
-import {ordersPath, type ResolutionForOrder, type ResolutionsForOrderFilter} from '#modules/personnel'
+import type {Tx} from '#core'
+import {
+  followCitedResolutions,
+  ordersPath,
+  type ResolutionForOrder,
+  type ResolutionsForOrderFilter,
+} from '#modules/personnel'
 import type {Task, TaskLoader} from '#services/tasks'
 import {formatDay} from '#thai'
 import {withQuery} from '#web'
@@ -11,6 +17,7 @@ import {
   isAwaitingOrder,
   listApprovedDraftOrders,
   listBegunOrders,
+  listPassedResolutions,
   listResolutionsAwaitingOrder,
   type Reading,
 } from './citation.store.ts'
@@ -21,6 +28,13 @@ export const maxCitationChoices = 20
 /** Formats the citation of a resolution as official documents write it. */
 export const formatCitation = ({committeeName, number, year, resolvedOn}: CitableResolution): string =>
   `มติ${prependSpaceIfAbbreviated(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
+
+/** Keeps the citations in draft orders equal to their resolutions. */
+export const updateDraftOrderCitations = (tx: Tx): Promise<void> =>
+  followCitedResolutions(
+    tx,
+    async (ids) => new Map((await listPassedResolutions(tx.db, ids)).map((row) => [row.id, formatCitation(row)])),
+  )
 
 /** Says what a resolution is about. The text of a secret resolution is left out. */
 export const describeResolution = ({secrecy, title, text}: CitableResolution): string =>

@@ -6,6 +6,7 @@ import {assertCanCorrectOfficial} from '../official/official.actions.ts'
 import {diffOfficialFields} from '../official/official-correction.ts'
 import {lockVisibleOfficial, updateOfficial} from '../official/official-file.store.ts'
 import {archiveProbationAndAbsence} from '../official/rule-subject/rule-subject.past.store.ts'
+import {probationEvaluationOrder} from './evaluation.invariants.ts'
 import {probationEvaluationRows, readProbationEvaluations} from './evaluation.store.ts'
 import {readProbations} from './history.store.ts'
 import type {Probation} from './history.ts'
@@ -40,11 +41,12 @@ function validateEvaluation(
   const problems = stored?.evaluatedOn && !reason ? [buildFieldError('reason', 'form.required')] : []
   if (remove) return stored?.evaluatedOn ? problems : [buildFieldError('remove', 'probationEvaluation.problem.undated')]
   if (!evaluatedOn) return [buildFieldError('evaluatedOn', 'form.required'), ...problems]
-  const dates = probation.evaluations.map((evaluation) => evaluation.evaluatedOn)
-  const from = dates.slice(0, number - 1).findLast(Boolean) ?? probation.since
-  const to = dates.slice(number).find(Boolean) ?? today
-  if (from <= evaluatedOn && evaluatedOn <= to) return problems
-  return [buildFieldError('evaluatedOn', 'probationEvaluation.problem.outside', {from, to}), ...problems]
+  const {since: probationSince} = probation
+  const before = probation.evaluations.flatMap(({evaluatedOn}, at) =>
+    evaluatedOn ? {probationSince, number: at + 1, evaluatedOn} : [],
+  )
+  const evaluations = [...before.filter((each) => each.number !== number), {probationSince, number, evaluatedOn}]
+  return [...probationEvaluationOrder.listProblems(today, {evaluations}, {evaluations: before}), ...problems]
 }
 
 /**

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {prefilledValues} from '../../../support/modules/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
@@ -26,7 +27,7 @@ async function setUpApprovedPromotion(t: ExecutionContext, secrecy = 'open') {
   const request = `/resolutions/${resolutionId}/order`
   const ask = (orderKind = 'promote') => postAcceptedForm(t, secretary, request, {orderKind})
   const typed = {kind: 'promote', officialId, subject: 'เลื่อน', effectiveOn: '1/2/2570', toPositionLevel: 'ชำนาญการพิเศษ'}
-  return {secretary, hr, asHr, item, officialId, resolutionId, request, task, ask, typed}
+  return {deps, secretary, hr, asHr, item, officialId, resolutionId, request, task, ask, typed}
 }
 
 test('a resolution that needs an order is a task for HR, whose form cites the resolution', async (t) => {
@@ -69,4 +70,14 @@ test('a secret resolution keeps its text from HR, and is hidden from an HR offic
   const concerned = await asHr(officialId)
   t.is(await task(concerned), undefined)
   t.notRegex((await concerned.get(`/personnel/orders/new?resolutionId=${resolutionId}`)).text, /เลื่อนนายสมหวัง/)
+})
+
+test('a draft order follows a correction of the name of the committee whose resolution it cites', async (t) => {
+  const {deps, secretary, hr, resolutionId, ask, typed} = await setUpApprovedPromotion(t)
+  await ask()
+  const order = await postAcceptedForm(t, hr, '/personnel/orders', {...typed, resolutionId})
+  const {id} = await deps.db.selectFrom('committee').select('id').executeTakeFirstOrThrow()
+  const {action, form} = (await secretary.getJson(`/committees/${id}/change`)).json()
+  await postAcceptedForm(t, secretary, action, {...prefilledValues(form), name: 'คณะกรรมการบุคคล', reason: 'พิมพ์ผิด'})
+  t.regex((await hr.get(`${order}/print`)).text, /ตามมติคณะกรรมการบุคคล ในการประชุม/)
 })

@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {findAllViolations, transact} from '#core'
 import {fixedDateClock} from '#lib'
+import {importOfficials} from '#modules/personnel'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {type JobRun, runJobs} from '#services/jobs'
@@ -11,6 +12,7 @@ import {
   insertOfficialFromForm,
   postOfficialCorrection,
 } from '../../../support/modules/personnel/official-form.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/modules/personnel/personnel-file.ts'
 import {positionInput} from '../../../support/modules/personnel/positions.ts'
 import {findTodayTaskLinkingTo} from '../../../support/services/tasks.ts'
 
@@ -191,4 +193,22 @@ test('the staff list and the file for a future date follow issued orders, except
   t.notRegex(await file(first, '2027-01-31'), /7777/)
   t.regex(await file(first, '2027-02-05'), /7777.*26,660|26,660.*7777/s)
   t.notRegex(await file(third, '2027-02-05'), />1125</)
+})
+
+test('an import refuses the rows that take an occupied or promised position, or the position of an earlier row', async (t) => {
+  const {deps, first, record, move, violations} = await setUp(t)
+  await record(...move(first, '1124', '1/2/2570'))
+  const rows = ['1002', '1124', '1125', '1125'].map((positionNumber, at) =>
+    personnelWorkbookRow(10 + at, {positionNumber}),
+  )
+  const report = await importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook(rows))
+  t.like(report, {created: 1, refused: 3})
+  t.is(await violations(), 0)
+})
+
+test('a second holder whom the preview of an import cannot foresee becomes a task', async (t) => {
+  const {deps, hr, posts} = await setUp(t)
+  const rows = [10, 2].map((number) => personnelWorkbookRow(number, {positionNumber: '1002'}))
+  await importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook(rows))
+  t.regex(await findTodayTaskLinkingTo(hr, `/personnel/positions/${posts['1002']}`), /มากกว่าหนึ่งคน/)
 })

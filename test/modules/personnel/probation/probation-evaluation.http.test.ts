@@ -2,6 +2,7 @@ import test from 'ava'
 import type {Deps} from '#core'
 import {probationEvaluationPath, probationRuleId} from '#modules/personnel/probation/probation.ts'
 import {serve} from '../../../support/app.ts'
+import {postOfficialCorrection} from '../../../support/modules/personnel/official-form.ts'
 import {setUpOfficeWithPersonnelFile} from '../../../support/modules/personnel/probation.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
@@ -115,4 +116,13 @@ test('invalid evaluation dates and corrections without a reason are rejected, an
   t.is((await (await as({roles: ['unit-head']})).get(probationEvaluationPath(id))).status, 403)
   await evaluate('', {evaluation: '2026-06-01/2', remove: 'yes', reason: 'ผิดคน'})
   t.deepEqual(await states(deps), ['open'])
+})
+
+test('the start of a probation cannot be corrected to a day after its evaluation', async (t) => {
+  const {owner, id, evaluate, change} = await setUpOfficeWithPersonnelFile(t, overdue)
+  await evaluate('2026-12-02')
+  const {status, text} = await postOfficialCorrection(owner, id, {onProbationSince: '2026-12-03'})
+  t.is(status, 422)
+  t.regex(text, /วันที่ประเมินครั้งที่ 2 ต้องอยู่ระหว่าง/)
+  await change({onProbationSince: '2026-12-02'})
 })

@@ -1,0 +1,20 @@
+import type {Reader} from '#core'
+
+/** Lists the entries of the drafts that HR words itself. A recorded order says what its paper says. */
+export const listOwnDraftLines = (db: Reader) =>
+  db
+    .selectFrom('personnelOrderLine')
+    .innerJoin('personnelOrder as draft', 'draft.id', 'personnelOrderLine.orderId')
+    .selectAll('personnelOrderLine')
+    .where('draft.state', '=', 'draft')
+    .where('draft.origin', '=', 'own')
+    .where('draft.salaryRoundId', 'is', null)
+    .execute()
+
+export const listDraftsCitingResolution = (db: Reader) =>
+  db
+    .selectFrom('personnelOrder')
+    .selectAll()
+    .where('state', '=', 'draft')
+    .where('resolutionId', 'is not', null)
+    .execute()
