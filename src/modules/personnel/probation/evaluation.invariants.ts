@@ -19,9 +19,9 @@ export const probationEvaluationOrder = defineInvariant({
       own
         .toSorted((one, other) => one.number - other.number)
         .flatMap(({number, evaluatedOn}, at, sorted) => {
-          const [from, to] = [sorted[at - 1]?.evaluatedOn ?? since, today]
-          if (from <= evaluatedOn && evaluatedOn <= to) return []
-          const message = {key: 'probationEvaluation.problem.outside', values: {number, from, to}}
+          const from = sorted[at - 1]?.evaluatedOn ?? since
+          if (from <= evaluatedOn && evaluatedOn <= today) return []
+          const message = {key: 'probationEvaluation.problem.outside', values: {number, from, to: today}}
           return {field: ['evaluatedOn', 'onProbationSince'], key: String(number), message}
         }),
     ),

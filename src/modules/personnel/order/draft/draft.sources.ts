@@ -57,7 +57,8 @@ export const followDraftSources: Listener = {
     if (changes.length === 0) return
     const byId = new Map(changes.map((event) => [event.subjectId, event]))
     for (const line of await listOwnDraftLines(tx.db)) {
-      const [ofPosition, ofOfficial] = [byId.get(line.toPositionId ?? ''), byId.get(line.officialId)]
+      const ofPosition = byId.get(line.toPositionId ?? '')
+      const ofOfficial = byId.get(line.officialId)
       if (ofPosition) await followPosition(tx, ofPosition, line)
       if (ofOfficial) await followName(tx, ofOfficial, line)
     }
