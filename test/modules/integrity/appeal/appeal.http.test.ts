@@ -164,7 +164,7 @@ test('an official whose position has since been filled is reinstated in another 
   const who = await colleague('เดิม ครองอยู่', [], {positionNumber: '71'})
   const {take, send} = await serious('ไล่ออก', who)
   await take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
-  await colleague('ใหม่ มาแทน', [], {positionNumber: '71'})
+  await colleague('ใหม่ มาแทน', [], {positionNumber: '71', positionSince: '2027-01-15'})
   await take('appeal-decided', {...appealRulingInput, by: 'court', outcome: 'quashed'})
   t.deepEqual(listInvalidFields(await send('penalty-cancelled', {positionNumber: '71'})), ['positionNumber'])
   await take('penalty-cancelled', {positionNumber: '72'})
