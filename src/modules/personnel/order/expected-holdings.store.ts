@@ -20,7 +20,7 @@ import type {OrderLineTable, OrderTable} from './tables.ts'
 import {planDepartmentTransfers} from './transfer/transfer.store.ts'
 
 /** What to assume besides the issued orders. */
-export type Assumption = {
+type Assumption = {
   /** The ID of an order that does not count. */
   without?: string
   /** An order that counts with these lines, which need not be stored. */

@@ -83,7 +83,7 @@ export const endHoldingsOn = <H extends PositionHoldingPeriod>(holdings: readonl
     .map((each) => (each.to === null || each.to > day ? {...each, to: day} : each))
 
 /** Two officials' holdings of one position that share a day. `from` is the first such day. */
-export type HoldingOverlap = {holdings: [ExpectedHolding, ExpectedHolding]; from: Day; isOver: boolean}
+type HoldingOverlap = {holdings: [ExpectedHolding, ExpectedHolding]; from: Day; isOver: boolean}
 
 /**
  * Finds the overlaps among the holdings of one position, at most one for each two officials. A holding whose start is

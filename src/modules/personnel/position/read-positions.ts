@@ -18,7 +18,7 @@ export type PositionWithHolders = {
   row: PositionTable
   holders: PositionHolder[]
   since: string | null
-  promisedFrom: string | null
+  promisedFrom?: string | null
 }
 
 export type PositionsParams = {filter: PositionFilter; directory: UnitDirectory; asks: PositionListQuery}

@@ -267,7 +267,7 @@ export type PastOfficialListQuery = OfficialListQuery & {
   orders?: OrdersOverlay | null
 }
 
-/** The joins and column expressions by which unapplied orders replace the stored values. A null `status` keeps the stored one. */
+/** The SQL by which unapplied orders replace the stored values. `status` yields null if no order changes the status. */
 type OrdersOverlay = {joins: SqlFragment; columns: Partial<Record<keyof OfficialListRow, string>>; status: string}
 
 const pastColumns = {
