@@ -1,7 +1,7 @@
 // Reads what the issued orders will write into the personnel files, for the views of a future date. Secret and held
 // orders are left out, and so are those that another issued order undoes.
 import {sql} from 'kysely'
-import {type Reader, readInBatches} from '#core'
+import {cached, type Reader, readInBatches} from '#core'
 import type {Day} from '#thai'
 import type {OfficialHistoryRows} from '../official/official-file.store.ts'
 import type {OfficialValues} from '../official/official-row.ts'
@@ -19,13 +19,15 @@ const isExpected = `head.state = 'in-force' and head.secret = 0 and head.held_up
   from personnel_order undoing where undoing.corrects_order_id = head.id and undoing.state = 'in-force'
   and undoing.held_up is null)`
 
-const hasOrdersExpectedBy = async (db: Reader, day: Day): Promise<boolean> =>
-  (await db
-    .selectFrom('personnelOrder as head')
-    .select('head.id')
-    .where(sql.raw<boolean>(isExpected))
-    .where('head.effectiveOn', '<=', day)
-    .executeTakeFirst()) !== undefined
+const hasOrdersExpectedBy = cached(
+  async (db: Reader, day: Day): Promise<boolean> =>
+    (await db
+      .selectFrom('personnelOrder as head')
+      .select('head.id')
+      .where(sql.raw<boolean>(isExpected))
+      .where('head.effectiveOn', '<=', day)
+      .executeTakeFirst()) !== undefined,
+)
 
 const statuses = Object.entries(statusAfterOrderAction) as [OrderAction, OfficialStatus][]
 const postingActions = Object.entries(historiesChangedByOrderAction).flatMap(([action, kinds]) =>
