@@ -50,7 +50,7 @@ import {schedulePackNumbering} from './pack/pack.listener.ts'
 import {packPageNumberingJobName} from './pack/pack.ts'
 import {panels} from './panels.ts'
 import {questionDateOrder} from './question/question.invariants.ts'
-import {listResolutionsForOrder} from './register/citation.ts'
+import {listResolutionsForOrder, updateDraftOrderCitations} from './register/citation.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutionDateOrder} from './resolution/resolution.invariants.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
@@ -152,6 +152,7 @@ export const committee: Module = {
     createPartyListener(deps),
     recusalListener,
     createDraftLetterListener(deps),
+    {hears: ['Committee', meetingSubject, agendaItemSubject, resolutionSubject], listen: updateDraftOrderCitations},
     {hears: ['Order'], listen: handleOrderSecrecyEvents},
   ],
   dispatches: {
