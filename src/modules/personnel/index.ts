@@ -289,7 +289,6 @@ export const personnel: Module = {
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject, leaveRuleSubject],
   documents,
-  invariants: [...registerInvariants],
   officeHolders: listOfficeHoldersFromRegister,
   departedOfficials: listPermanentlyDepartedIds,
   livePages: {
@@ -305,7 +304,7 @@ export const personnel: Module = {
   calendar: {deadline: defaultDeadlineLabel},
   firstSteps: loadHrSetupChecklist,
   tasks: taskSources,
-  invariants: [positionHolders, probationEvaluationOrder],
+  invariants: [...registerInvariants, positionHolders, probationEvaluationOrder],
   listeners: [
     {listen: writeBuckets},
     // `alertOnOversightOfficerChanges` identifies oversight officers by their roles. It must therefore run before
