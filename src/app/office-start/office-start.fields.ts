@@ -1,6 +1,6 @@
 import type {Problem} from '#lib'
 import {optionalAccountNameField} from '#services/accounts'
-import {moduleDependencies, optionalModules, settingFieldLabels} from '#services/settings'
+import {listSettingProblems, moduleDependencies, optionalModules, settingFieldLabels} from '#services/settings'
 import type {Day, Lang} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -51,7 +51,10 @@ export function validateOfficeSetup(input: Partial<OfficeSetupInput>, today: Day
     return needed && !modules.includes(needed) ? [buildFieldError('modules', `start.needs.${needed}`)] : []
   })
   return [
-    ...(recordsBegin && recordsBegin > today ? [buildFieldError('recordsBegin', 'start.notYet')] : []),
+    ...listSettingProblems(today, 'records.office', {value: recordsBegin ?? ''}).map((each) => ({
+      ...each,
+      field: 'recordsBegin',
+    })),
     ...lacking,
     ...(standardUnits ? validateDistrictNames('places', places) : []),
     ...(hrAccountName && hrName === null ? [buildFieldError('hrName', 'form.required')] : []),

@@ -3,6 +3,7 @@ import {canSome, hasRole, type Module, translator} from '#core'
 import {audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {formatDay, isDay} from '#thai'
 import {holidayTasks} from './holiday.tasks.ts'
+import {settingConsistency} from './setting.invariants.ts'
 import {settingLabel} from './setting.page.ts'
 import {isSettingKey, officeSetupPath} from './setting.ts'
 
@@ -17,6 +18,7 @@ export {holidayCalendar} from './holiday.store.ts'
 export {listDisabledModules, moduleDependencies} from './optional-modules.ts'
 export {findUnrecordedPeriod, type RecordKeepingStartSource, type UnrecordedPeriod} from './records-begin.ts'
 export {changeSetting, changeSettings, rewriteLetterhead} from './setting.actions.ts'
+export {listSettingProblems} from './setting.invariants.ts'
 export {buildRejectedChangeCallout} from './setting.page.ts'
 export {
   isBuiltInTextVerified,
@@ -47,6 +49,7 @@ export const settings: Module = {
     if (hasRole(actor, 'administrator', 'hr-head')) allow('change', 'Holiday')
     if (hasRole(actor, 'administrator') || actor.kind === 'console') allow(['read', 'change'], 'Setting')
   },
+  invariants: [settingConsistency],
   tasks: [defineTaskSource(audienceWithPermission('change', 'Holiday'), holidayTasks)],
   nav: [
     {

@@ -5,6 +5,7 @@ import {buildNormalisedSearchText, cleanText, type Day} from '#thai'
 import {type Ctx, formGroup, pageHead, parseQueryParams, type Routes, translatorFor} from '#web'
 import {changeSetting} from './setting.actions.ts'
 import {settingFields, settingValueField} from './setting.fields.ts'
+import {listSettingProblems} from './setting.invariants.ts'
 import {buildSettingSummary, settingLabel, settingMessageKey, settingPage} from './setting.page.ts'
 import {listSettingVersions} from './setting.store.ts'
 import {getSettingDefinition, isSettingKey, type SettingKey, settingKeys} from './setting.ts'
@@ -32,6 +33,8 @@ export function settingRoutes(router: Routes, deps: Deps): void {
     version: ({rows}) => rows[0]?.version ?? 0,
     view: 'settings/setting/show',
     model: ({key, rows}, shown, ctx) => settingPage(key, rows, deps.clock.today(), shown, translatorFor(ctx)),
+    check: async ({value, from, to}, {key}) =>
+      listSettingProblems(deps.clock.today(), key, {value, from, to}, await listSettingVersions(deps.db)),
     run: (tx, {key}, change) => changeSetting(tx, key, change),
     redirect: (_, {key}) => `/settings/${key}`,
     flash: (_, {label}) => ({key: 'setting.changed', values: {label}}),
