@@ -9,6 +9,7 @@ import {passwordSetupLinkRoutes} from './link/account-link.routes.ts'
 import {renameOutdatedAccounts, syncAccountNames} from './official/name-sync.ts'
 import {unlinkedHrAccountTasks} from './official/unlinked-hr-account.tasks.ts'
 import {accountRecordKinds} from './records.ts'
+import {grantHeldOnce} from './role-grant/role-grant.invariants.ts'
 import {usualGrantConfirmerRoles} from './role-grant/role-grant.ts'
 import {duplicateHolderTasks} from './role-grant/two-holders.ts'
 import {vacantRolePanels, vacantRoleTasks} from './role-grant/vacant-roles.ts'
@@ -133,6 +134,7 @@ export const accounts: Module = {
   },
   pages: {under: ['account', 'accounts'], read: async () => (await import('./routes.ts')).routes},
   abilities,
+  invariants: [grantHeldOnce],
   nav: [
     {
       label: 'identity.account.many',

@@ -11,6 +11,7 @@ import {
   type TaskLoader,
 } from '#services/tasks'
 import {abilities} from './abilities.ts'
+import {mandateConsistency} from './mandate.invariants.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
 import {mandatePath, mandateState, mandatesPath} from './mandate.ts'
 import {endOrderMandatesOfRelinkedAccounts} from './mandate-by-order.ts'
@@ -58,6 +59,7 @@ export const mandates: Module = {
     },
   },
   abilities,
+  invariants: [mandateConsistency],
   listeners: [{hears: ['Account'], listen: endOrderMandatesOfRelinkedAccounts}],
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   tasks: [

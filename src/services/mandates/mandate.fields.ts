@@ -1,10 +1,9 @@
 // The fields of the form that records a mandate.
 
 import {approverOffices, mandateKinds} from '#core'
-import type {Problem} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type Input} from '#web'
-import {buildFieldError, multipleChoiceSchema, optionalCheckboxValuesSchema} from '#web/fields'
+import {multipleChoiceSchema, optionalCheckboxValuesSchema} from '#web/fields'
 
 export const mandateScanKinds = ['pdf', 'png', 'jpg'] as const
 
@@ -44,8 +43,3 @@ export const mandateScanField = field.file({
   optional: true,
   accept: buildAcceptAttribute(mandateScanKinds),
 })
-
-export const validateMandateDates = ({fromDay, toDay, orderedOn}: Partial<NewMandate>): Problem[] => [
-  ...(fromDay && toDay && toDay < fromDay ? [buildFieldError('toDay', 'mandate.problem.endsBeforeItBegins')] : []),
-  ...(fromDay && orderedOn && fromDay < orderedOn ? [buildFieldError('fromDay', 'mandate.problem.beforeOrder')] : []),
-]

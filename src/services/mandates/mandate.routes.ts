@@ -10,7 +10,8 @@ import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor} f
 import {buildFieldError} from '#web/fields'
 import {loadDelegableMatters} from './delegable.ts'
 import {canRecordMandate, confirmMandate, endMandate, recordMandate} from './mandate.actions.ts'
-import {mandateFields, mandateScanField, mandateScanKinds, validateMandateDates} from './mandate.fields.ts'
+import {mandateFields, mandateScanField, mandateScanKinds} from './mandate.fields.ts'
+import {mandateConsistency} from './mandate.invariants.ts'
 import {type MandatePageContext, mandatePage, mandatesPage} from './mandate.page.ts'
 import {
   findAccountByText,
@@ -57,7 +58,10 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     },
     values: ({units}) => ({unitId: units.find(({province}) => province)?.id}),
     page: (_, t) => ({title: t('mandate.new'), lead: t('mandate.newLead'), verb: t('mandate.record')}),
-    check: async (input) => [...(await validateMandateAccount(deps, input.accountId)), ...validateMandateDates(input)],
+    check: async (input) => [
+      ...(await validateMandateAccount(deps, input.accountId)),
+      ...mandateConsistency.listProblems(deps.clock.today(), input),
+    ],
     questions: (_, {office, unitId, orderNumber: text, orderedOn: on}) =>
       office === 'governor'
         ? buildEnteredNumberWarnings(deps.db, {provinceId: unitId, code: orderRegisterCode}, {text, on, cited: true})

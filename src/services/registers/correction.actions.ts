@@ -3,7 +3,7 @@ import {assertVersionUnchanged, type Reader, type Tx} from '#core'
 import {invalidField, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {buildRegisterEvent} from './number.actions.ts'
-import {assertRegisterEntryDate, lockEditableRegister} from './register.actions.ts'
+import {lockEditableRegister} from './register.actions.ts'
 import {
   findRegisterNumber,
   listRegisterKinds,
@@ -40,7 +40,6 @@ export async function correctRegisterEntry(
   const register = await lockEditableRegister(tx, registerId)
   const entry = await requireManualRegisterEntry(tx.db, registerId, number)
   assertVersionUnchanged(entry, version)
-  assertRegisterEntryDate(tx, register, takenOn)
   await updateRegisterNumber(tx.db, entry, withdraw ? {state: 'released', reason} : {label, takenOn})
   tx.record({
     ...buildRegisterEvent(withdraw ? 'entry-withdrawn' : 'entry-corrected', register),

@@ -4,6 +4,7 @@
 import {canSome, type Module} from '#core'
 import {formatYear} from '#thai'
 import {abilities} from './abilities.ts'
+import {registerEntryDates} from './register.invariants.ts'
 import {listRegistersByIds, visibleRegisterIds} from './register.store.ts'
 import {registerPath} from './register.ts'
 
@@ -37,6 +38,7 @@ export {
 export const registers: Module = {
   name: 'registers',
   abilities,
+  invariants: [registerEntryDates],
   pages: {under: ['registers'], read: async () => (await import('./register.routes.ts')).registerRoutes},
   search: {hears: ['Register'], sources: async () => (await import('./search.store.ts')).registerSearchSources},
   records: {

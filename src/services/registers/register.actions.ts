@@ -22,7 +22,7 @@ import {
   updateRegisterNumber,
   visibleRegister,
 } from './register.store.ts'
-import {defaultRegisterKinds, formatDocumentNumber, registerYear} from './register.ts'
+import {defaultRegisterKinds, formatDocumentNumber} from './register.ts'
 import type {RegisterTable} from './tables.ts'
 
 /** Creates any of a year's registers that do not exist yet. */
@@ -88,7 +88,6 @@ export async function issueNumberForExternalDocument(
   {label, takenOn}: {label: string; takenOn: Day},
 ): Promise<DocumentNumberAndYear> {
   const register = await lockEditableRegister(tx, registerId)
-  assertRegisterEntryDate(tx, register, takenOn)
   return issueFromLockedRegister(tx, deps, register, wanted, {subject: null, subjectId: null, label, on: takenOn})
 }
 
@@ -144,12 +143,6 @@ export async function addRegisterKind(
   const register = await lockRegister(tx.db, kind, year)
   tx.record({...buildRegisterEvent('kind-added', register), after: {name: nameTh}})
   return register.id
-}
-
-export function assertRegisterEntryDate(tx: Tx, register: RegisterTable, takenOn: Day): void {
-  if (takenOn > tx.today) throw invalidField('takenOn', 'register.problem.notYet')
-  if (registerYear(takenOn) !== register.year)
-    throw invalidField('takenOn', 'register.problem.otherYear', {year: register.year})
 }
 
 export async function lockEditableRegister(tx: Tx, id: string): Promise<RegisterTable> {

@@ -196,3 +196,14 @@ export async function findEditableRegisterProvince(db: Reader, ability: Ability)
 
 export const listRegistersByIds = async (db: Reader, ids: string[]): Promise<RegisterRow[]> =>
   ids.length === 0 ? [] : withKind(db).where('register.id', 'in', ids).execute()
+
+/** Lists the dates of the numbers that were entered by hand for documents outside Mukda. */
+export const listManualEntryDates = (db: Reader, registerIds: string[]) =>
+  db
+    .selectFrom('registerNumber')
+    .innerJoin('register', 'register.id', 'registerNumber.registerId')
+    .select(['registerId', 'register.year', 'registerNumber.number', 'takenOn'])
+    .where('registerId', 'in', registerIds)
+    .where('registerNumber.state', '=', 'taken')
+    .where('registerNumber.subject', 'is', null)
+    .execute()

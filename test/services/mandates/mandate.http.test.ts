@@ -257,3 +257,14 @@ test('ending a delegation order or a role before the date of a signature made un
     )
   }
 })
+
+test('the same delegation cannot be recorded twice, unless the first was revoked', async (t) => {
+  const office = await setUpApprovalOffice(t)
+  const delegate = await office.staff(null, 'ปลัดจังหวัด')
+  const record = (more = {}) => office.governor.client.post('/mandates', order(office, delegate, more))
+  const {location} = await record()
+  t.regex((await record()).text, /id="f-orderNumber-error"/)
+  t.is((await record({limit: '50,000'})).status, 303, 'other terms of the same order')
+  t.is((await office.governor.client.post(`${location}/end`, {version: '1', reason: 'บันทึกผิด'})).status, 303)
+  t.is((await record()).status, 303)
+})

@@ -88,9 +88,12 @@ export async function secureAccountBeforeRoleRestore(
  * used since then, because someone else may now control the account.
  */
 export async function restoreRevokedGrant(tx: Tx, grant: RoleGrantTable, revocationId: string): Promise<void> {
-  if (!(await secureAccountBeforeRoleRestore(tx, grant.accountId, revocationId))) return
-  const alert = await buildAccountAlert(tx, grant.accountId, 'identity.alert.restored', roleMessageValues(grant))
-  await applyGrantChange(tx, grant, {revokedBy: null, revokedAt: null, endedOn: null}, 'restored', {alert})
+  // If the role was granted again in the meantime, the account already has it, so a held restoration needs no task.
+  await tx.applyOrHold(async () => {
+    if (!(await secureAccountBeforeRoleRestore(tx, grant.accountId, revocationId))) return
+    const alert = await buildAccountAlert(tx, grant.accountId, 'identity.alert.restored', roleMessageValues(grant))
+    await applyGrantChange(tx, grant, {revokedBy: null, revokedAt: null, endedOn: null}, 'restored', {alert})
+  })
 }
 
 /** Updates a revoked role's end date after the date of the transfer or departure that ended it was corrected. */

@@ -1,5 +1,5 @@
 import type {Alert, NewEvent, Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, newId, orNotFound} from '#lib'
+import {conflict, forbidden, invalid, newId, orNotFound} from '#lib'
 import {addDays, type Day} from '#thai'
 import {accountById, findVisibleAccount, hasOtherRoleHolder, invalidateAbility} from '../account/account.store.ts'
 import {confirmLinkIssuedWithGrant} from '../link/account-link.actions.ts'
@@ -63,9 +63,8 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
   let {reason} = grant
   for (const other of await lockUnrevokedGrants(tx.db, accountId)) {
     if (!hasSameRoleAndScope(other, grant) || !grantPeriodsOverlap(other, grant)) continue
-    // An overlapping grant is an error, except that the server console may replace a grant that is still unconfirmed.
-    if (!mayReplace || grantState(other, tx.today) !== 'waiting')
-      throw invalidField('role', 'identity.grant.hasAlready')
+    // The server console may replace a grant that is still unconfirmed. Any other overlap violates `grantHeldOnce`.
+    if (!mayReplace || grantState(other, tx.today) !== 'waiting') continue
     await applyGrantChange(tx, other, revocationColumns(tx), 'revoked')
     reason ??= other.reason
   }
@@ -148,9 +147,8 @@ export async function grantRecordScopedRole(
   tx.require('grant', 'RoleGrant', {...grant, accountId, unitId})
   const account = orNotFound(await accountById(tx.db, accountId))
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  const unrevoked = await lockUnrevokedGrants(tx.db, accountId)
-  if (unrevoked.some((other) => hasSameRoleAndScope(other, grant) && grantPeriodsOverlap(other, grant)))
-    throw conflict('identity.grant.hasAlready')
+  // The lock makes concurrent grants to one account wait for each other.
+  await lockUnrevokedGrants(tx.db, accountId)
   return insertGrantWithAuditEvent(tx, accountId, grant, {awaitsSecond: 0, waived: null})
 }
 

@@ -136,6 +136,15 @@ export const lockUnrevokedGrants = (db: Writer, accountId: string) =>
     db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).where('revokedAt', 'is', null),
   ).execute()
 
+/** Lists the unrevoked grants of the accounts that hold the given grants. */
+export const listUnrevokedGrantsOfHolders = (db: Reader, grantIds: string[]) =>
+  db
+    .selectFrom('roleGrant')
+    .selectAll()
+    .where('accountId', 'in', db.selectFrom('roleGrant').select('accountId').where('id', 'in', grantIds))
+    .where('revokedAt', 'is', null)
+    .execute()
+
 /** Lists every grant ever made of one role over one record. */
 export const listGrantsOverRecord = (db: Reader, {role, scopeId}: Pick<RoleGrantTable, 'role' | 'scopeId'>) =>
   db.selectFrom('roleGrant').selectAll().where('role', '=', role).where('scopeId', '=', scopeId).orderBy('id').execute()
