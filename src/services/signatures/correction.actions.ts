@@ -47,7 +47,10 @@ export function validateCorrection(editor: Editor, input: Partial<SignatureInput
  * removed that a second person had to compare.
  * @throws Refusal invalid; conflict
  */
-export async function correctSignature(tx: Tx, deps: Deps, editor: Editor, input: SignatureInput): Promise<void> {
+export async function correctSignature(outer: Tx, deps: Deps, editor: Editor, input: SignatureInput): Promise<void> {
+  // A correction may record signatures again, but it brings no new paper, so it must not violate an invariant.
+  const tx: Tx = isCorrecting(editor) ? {...outer, recordsSignedPaper() {}} : outer
+  tx.recordsSignedPaper()
   const {signature, power} = editor
   const {wrongScans, reason} = input
   const changed = listChangedValues(editor, input)

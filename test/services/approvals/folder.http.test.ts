@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {transact} from '#core'
+import {defineInvariant, transact} from '#core'
 import {loadApprovalKinds} from '#services/approvals'
 import {parseDocumentHtml} from '#services/documents'
 import {buildWordFile} from '#services/documents/word/word.ts'
@@ -106,4 +106,19 @@ test('the upgrade encrypts the scans of folders that earlier releases stored, an
     storeFile(tx, {subject: 'Decision', subjectId: requestIdFromPath(alone.papers[0] ?? ''), name, bytes}),
   )
   t.deepEqual(await sealedAfterJob(alone.deps), [0])
+})
+
+test('signatures from a folder are recorded despite a violation of an invariant, and the violation is stored', async (t) => {
+  const {deps, send, states} = await folder(t)
+  const trial = defineInvariant({
+    name: 'trial.request',
+    record: 'Decision',
+    table: 'decision',
+    correctedBy: 'recall',
+    check: ({state}: {state: string}) => (state === 'approved' ? [{message: {key: 'decision.problem.movedOn'}}] : []),
+  })
+  ;(deps.invariants as unknown[]).push(trial)
+  t.is((await send()).status, 303)
+  t.deepEqual(await states(), ['approved', 'approved'])
+  t.is((await deps.db.selectFrom('invariantViolation').select('id').execute()).length, 2)
 })

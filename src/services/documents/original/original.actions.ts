@@ -119,6 +119,8 @@ export async function archiveSignedDocument(
   {subjectId, record, ...issued}: SignedDocument,
   signed: SignedOriginalScanInput & {numbered?: RegistryNumber},
 ): Promise<void> {
+  // Without a scan or handwritten changes, the form may be issuing a document that is still to be printed and signed.
+  if (signed.scan || signed.signerChanges) tx.recordsSignedPaper()
   await archiveIssuedDocument(tx, deps, template, subjectId, {...issued, signerId: signed.signer, signedFor: record})
   await attachSignedOriginal(tx, deps, {kind: template.name, subjectId, record}, signed)
 }
