@@ -37,6 +37,11 @@ export interface RecordKind {
    */
   fields?(ability: Ability, row: {subjectId: string; unitId: string | null}): (field: string) => boolean
   /**
+   * Whether a reader from whom `fields` withholds a value is told that an event of this type changed the field. By default
+   * the reader is not, because the name of a field can reveal a secret record.
+   */
+  namesWithheldField?(type: string, field: string): boolean
+  /**
    * A restricted field whose value is left out of audit events, but which a user might mention in the reason typed for
    * a change. These reasons are shown only to users who may read the field.
    */

@@ -33,6 +33,13 @@ const fieldAliases: Readonly<Record<string, string>> = {
   statusSince: 'status',
 }
 
+/**
+ * The restricted fields that every official has. Status, probation, absence and discipline are left out, because their
+ * change can reveal a case.
+ */
+const ordinaryFields =
+  /^(sex|birthDate|nationalId|enteredOn|retiresOn|position(Number|Type|Level|Since)|salary|education|phone|email)$/
+
 const official: RecordKind = {
   label: 'official.record',
   readable: (db, ability, field) =>
@@ -42,6 +49,9 @@ const official: RecordKind = {
     (ability, {subjectId, unitId}) =>
     (field) =>
       can(ability, 'read', 'Official', {id: subjectId, unitId}, fieldAliases[field] ?? field),
+  // An order's changes are not named, because a secret order can cut a salary.
+  namesWithheldField: (type, field) =>
+    /\.(corrected|imported|import-reversed)$/.test(type) && ordinaryFields.test(field),
   names: loadOfficialNames,
   async posting(db, id) {
     const row = (await officialsByIds(db, [id])).get(id)

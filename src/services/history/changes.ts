@@ -14,11 +14,23 @@ import {selectReadableIds} from './readable-records.store.ts'
 import {findTrailFieldLabel, formatAuditFieldValue, listReferencedIds, type RecordNameLookup} from './text.ts'
 import {findReadableEventSubjects} from './trail-list.store.ts'
 
-export type AuditFieldChange = {field: string; label: string; before: string | null; after: string | null}
+export type AuditFieldChange = {
+  field: string
+  label: string
+  before: string | null
+  after: string | null
+  /** Set if the reader may know that the field changed, but not its values. */
+  isWithheld?: true
+}
 
-type EventWithPayload = {event: Pick<EventTable, 'subject' | 'subjectId' | 'unitId'>; payload: Payload | null}
+type EventWithPayload = {event: Pick<EventTable, 'type' | 'subject' | 'subjectId' | 'unitId'>; payload: Payload | null}
 
-/** All changed fields that have a label and that the reader may see. */
+/** Whether an event records a field's former value, and the new value differs from it. */
+export const isFieldChanged = (payload: Payload | null, field: string): boolean =>
+  Boolean(payload?.before) &&
+  JSON.stringify(payload?.before?.[field] ?? null) !== JSON.stringify(payload?.after?.[field] ?? null)
+
+/** All changed fields that have a label and that the reader may see, or may know to have changed. */
 export function listVisibleChanges(
   {event, payload}: EventWithPayload,
   kind: RecordKind,
@@ -34,7 +46,11 @@ export function listVisibleChanges(
   return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): AuditFieldChange[] => {
     // A reader could find a withheld passage of a document by trying values against its hash.
     if (field === 'contentHash') return []
-    const label = may(field) ? findTrailFieldLabel(event.subject, field, t, kind) : null
+    const label = findTrailFieldLabel(event.subject, field, t, kind)
+    if (!may(field)) {
+      const isNamed = label !== null && kind.namesWithheldField?.(event.type, field) && isFieldChanged(payload, field)
+      return isNamed ? [{field, label, before: t('trail.withheld'), after: t('trail.withheld'), isWithheld: true}] : []
+    }
     const was = formatAuditFieldValue(field, before[field], lang, names, kind)
     const is = formatAuditFieldValue(field, after[field], lang, names, kind)
     const isShown = label !== null && was !== undefined && is !== undefined && (was !== null || is !== null)

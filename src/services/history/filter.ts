@@ -11,11 +11,12 @@ export type TrailFilter = {
   id: string | null
   type: string | null
   account: string | null
+  who: string | null
   from: Day | null
   to: Day | null
 }
 
-const names = ['subject', 'id', 'type', 'account', 'from', 'to'] as const
+const names = ['subject', 'id', 'type', 'account', 'who', 'from', 'to'] as const
 export type TrailFilterName = (typeof names)[number]
 
 const schema = z.object({
@@ -23,6 +24,7 @@ const schema = z.object({
   id: optionalText(255),
   type: optionalText(255),
   account: optionalText(26),
+  who: optionalText(200),
   from: optionalThaiDate(),
   to: optionalThaiDate(),
 })
@@ -55,9 +57,10 @@ export const trailFilterParameters = (
 
 export const trailPath = (fields: [string, string][]): string => withQuery('/trail', fields)
 
-export const toEventFilter = ({type, account, from, to}: TrailFilter): EventFilter => ({
+export const toEventFilter = ({type, account, who, from, to}: TrailFilter): EventFilter => ({
   type: type ?? undefined,
   accountId: account ?? undefined,
+  actorName: who ?? undefined,
   from: from ? bangkokInstant(from) : undefined,
   until: to ? bangkokInstant(addDays(to, 1)) : undefined,
 })

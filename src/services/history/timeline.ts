@@ -127,8 +127,8 @@ function summariseChanges(all: AuditFieldChange[], reason: string | null, t: Tra
   const texts = changes
     .slice(0, maxChangesInNote)
     .map(
-      ({label, before, after}) =>
-        `${label}${t('layout.colon')}${before === null ? after : `${before} → ${after ?? t('trail.nothing')}`}`,
+      ({label, before, after, isWithheld}) =>
+        `${label}${t('layout.colon')}${before === null || isWithheld ? after : `${before} → ${after ?? t('trail.nothing')}`}`,
     )
   if (changes.length > maxChangesInNote) texts.push(t('trail.more', {count: changes.length - maxChangesInNote}))
   if (reason) texts.push(reason)

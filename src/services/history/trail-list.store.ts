@@ -7,6 +7,7 @@ import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysel
 import {
   type Ability,
   cachedQuery,
+  columnMatchesSearch,
   type Database,
   type EventTable,
   type Payload,
@@ -47,6 +48,8 @@ type ReadableRecords = Omit<ReadableRecordSet, 'few'>
 /** Limits events to one account, one type, or a period; `from` and `until` are instants, `until` not included. */
 export type EventFilter = {
   accountId?: string | undefined
+  /** A part of the name of the account that acted. */
+  actorName?: string | undefined
   type?: string | undefined
   from?: string | undefined
   until?: string | undefined
@@ -129,11 +132,22 @@ const ofType = (query: Events, {type}: EventFilter) => (type === undefined ? que
  * so the period is also applied as a range of IDs. The range ends a day late, because an ID is generated after the
  * event's timestamp.
  */
-function selectFilteredEvents(db: Reader, {accountId, from, until}: EventFilter, before: string | null): Events {
+function selectFilteredEvents(db: Reader, filter: EventFilter, before: string | null): Events {
+  const {accountId, actorName, from, until} = filter
   return db
     .selectFrom('event')
     .$if(before !== null, (query) => query.where('event.id', '<', before ?? ''))
     .$if(accountId !== undefined, (query) => query.where('accountId', '=', accountId ?? ''))
+    .$if(actorName !== undefined, (query) =>
+      query.where(
+        'accountId',
+        'in',
+        db
+          .selectFrom('account')
+          .select('account.id')
+          .where(columnMatchesSearch(sql.ref('account.name'), actorName ?? '')),
+      ),
+    )
     .$if(from !== undefined, (query) =>
       query.where('event.id', '>=', minIdAtInstant(from ?? '')).where('at', '>=', from ?? ''),
     )
@@ -218,14 +232,12 @@ export async function findReadableEvent(db: Reader, reader: TrailReader, id: str
   return {event, payload: parseEventPayload(body, isSealed)}
 }
 
-/**
- * Returns the fictional time (`Payload.storyAt`) of each event by id. Only the demo province's events have such a time.
- */
-export async function readDemoEventTimes(db: Reader, events: EventTable[]): Promise<Map<string, string | undefined>> {
+/** Loads the payloads of events by their IDs, for a list that shows none of their values. */
+export async function loadEventPayloads(db: Reader, events: EventTable[]): Promise<Map<string, Payload>> {
   if (events.length === 0) return new Map()
   const ids = events.map(({id}) => id)
   const rows = await db.selectFrom('eventPayload').select(['eventId', 'body']).where('eventId', 'in', ids).execute()
-  return new Map(rows.map(({eventId, body}) => [eventId, readJson<Payload>(body).storyAt]))
+  return new Map(rows.map(({eventId, body}) => [eventId, readJson<Payload>(body)]))
 }
 
 export const findEventRecordType = (db: Reader, id: string) =>

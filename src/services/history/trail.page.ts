@@ -39,11 +39,9 @@ const eventRow = (event: EventTable, kinds: Kinds, names: RecordNameLookup, t: T
 
 export type AuditTrailListData = {
   events: EventTable[]
-  /**
-   * For demo data, maps each event's ID to the time at which it supposedly happened (`Payload.storyAt`). Null outside
-   * the demo.
-   */
-  storyInstants: Map<string, string | undefined> | null
+  payloads: Map<string, Payload>
+  /** The labels of the fields that each event changed, by the event's ID. */
+  changedFields: Map<string, string[]>
   /** The cursor for the next page, which lists events with smaller ids. */
   onFrom: string | null
   before: string | null
@@ -59,9 +57,12 @@ export type AuditTrailListData = {
 }
 
 export function trailPage(list: AuditTrailListData) {
-  const {events, storyInstants, onFrom, before, filter, kinds, names, lang} = list
+  const {events, payloads, changedFields, onFrom, before, filter, kinds, names, lang} = list
   const t = translator(lang)
-  const items = events.map((event) => eventRow(event, kinds, names, t, storyInstants?.get(event.id)))
+  const items = events.map((event) => ({
+    ...eventRow(event, kinds, names, t, payloads.get(event.id)?.storyAt),
+    fields: summariseLabels(changedFields.get(event.id) ?? [], t),
+  }))
   const fields = trailFilterParameters(filter)
   const next = onFrom === null ? null : trailPath([...fields, ['before', onFrom]])
   const chips = buildFilterChips(list, t)
@@ -81,6 +82,13 @@ export function trailPage(list: AuditTrailListData) {
   }
 }
 
+const maxLabelsInRow = 4
+
+function summariseLabels(labels: string[], t: Translate): string {
+  const count = labels.length - maxLabelsInRow
+  return [...labels.slice(0, maxLabelsInRow), ...(count > 0 ? [t('trail.more', {count})] : [])].join(' · ')
+}
+
 const buildEmptyState = (narrowed: boolean, t: Translate) => ({
   why: t(narrowed ? 'trail.noneFound' : 'trail.none'),
   todo: t(narrowed ? 'trail.searchOtherwise' : 'trail.noneWhy'),
@@ -93,6 +101,7 @@ function buildFilterChips({filter, kinds, events, names, accountId, lang}: Audit
     id: (id) => names(filter.subject ?? '', id) ?? t('trail.oneRecord'),
     type: (type) => describeEventType(type, t),
     account: (account) => (account === accountId ? t('trail.mine') : (events[0]?.actor ?? t('trail.oneAccount'))),
+    who: (name) => `${t('trail.who')}${t('layout.colon')}${name}`,
     from: (day) => t('trail.from', {day: formatDay(day, lang, 'short')}),
     to: (day) => t('trail.to', {day: formatDay(day, lang, 'short')}),
   }
@@ -123,6 +132,7 @@ export function buildTrailFilters(filter: TrailFilter, kinds: Kinds, subjects: s
   const filters: ListFilterField[] = [
     {name: 'subject', label: 'trail.kind', options: allSubjects.filter(({value}) => subjects.includes(value))},
     {name: 'type', label: 'trail.type', options: types},
+    {name: 'who', kind: 'text', label: 'trail.whoName', options: []},
     {name: 'from', kind: 'date', label: 'trail.fromDay', options: []},
     {name: 'to', kind: 'date', label: 'trail.toDay', options: []},
   ]
@@ -133,11 +143,15 @@ export function buildTrailFilters(filter: TrailFilter, kinds: Kinds, subjects: s
     chosen: {
       subject: filter.subject,
       type: filter.type,
+      who: filter.who,
       from: filter.from && formatDay(filter.from, lang, 'numeric'),
       to: filter.to && formatDay(filter.to, lang, 'numeric'),
     },
     count: trailFilterParameters(filter, 'account', 'id').length,
-    keep: trailFilterParameters(filter, 'subject', 'id', 'type', 'from', 'to').map(([name, value]) => ({name, value})),
+    keep: trailFilterParameters(filter, 'subject', 'id', 'type', 'who', 'from', 'to').map(([name, value]) => ({
+      name,
+      value,
+    })),
   }
 }
 

@@ -1,8 +1,8 @@
-import {canSome, type Deps, type EventTable, hasRole, type RecordKind, recordKinds} from '#core'
+import {canSome, type Deps, type EventTable, hasRole, type Payload, type RecordKind, recordKinds} from '#core'
 import {notFound} from '#lib'
 import {listRoutes, refuseFiltersOnPage} from '#services/lists'
 import {type Ctx, type Routes, show} from '#web'
-import {getVisibleReason, listVisibleChanges, loadRecordNames, loadReferencedNames} from './changes.ts'
+import {getVisibleReason, isFieldChanged, listVisibleChanges, loadRecordNames, loadReferencedNames} from './changes.ts'
 import {removeWithheldFileNames} from './file-names.store.ts'
 import {parseBeforeCursor, parseTrailFilter, type TrailFilter, toEventFilter} from './filter.ts'
 import {loadReadableRecordSets, type ReadableRecordSet, selectReadableIds} from './readable-records.store.ts'
@@ -14,7 +14,7 @@ import {
   findReadableEvent,
   findReadableEventSubjects,
   listReadableEvents,
-  readDemoEventTimes,
+  loadEventPayloads,
 } from './trail-list.store.ts'
 
 const pageSize = 50
@@ -54,7 +54,7 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
     (await listReadableEvents(deps.db, caller, await loadFilteredRecordSets(deps, ctx, filter), ...page))
   const events = problems.length > 0 ? [] : found.slice(0, pageSize)
   const names = await loadEventRecordNames(deps, kinds, events, ctx)
-  const storyInstants = deps.config.demo ? await readDemoEventTimes(deps.db, events) : null
+  const payloads = await loadEventPayloads(deps.db, events)
   const subjects = problems.length > 0 ? readableSubjects(ctx, deps) : null
   const {accountId} = caller.actor
   const onFrom = found.length > pageSize ? (events.at(-1)?.id ?? null) : null
@@ -62,7 +62,8 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
     model: {
       ...trailPage({
         events,
-        storyInstants,
+        payloads,
+        changedFields: await loadChangedFieldLabels(deps, ctx, events, payloads),
         onFrom,
         before,
         filter,
@@ -77,6 +78,26 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
       seals: canSome(caller.ability, 'read', 'Seal') ? '/seals' : null,
     },
   }
+}
+
+/** Loads the labels of the fields that each event changed, as far as the event's own page would show them. */
+async function loadChangedFieldLabels(deps: Deps, {state}: Ctx, events: EventTable[], payloads: Map<string, Payload>) {
+  const kinds = recordKinds(deps)
+  const {ability} = state.caller
+  const changing = events.flatMap((event) => {
+    const payload = payloads.get(event.id)
+    const kind = kinds.get(event.subject)
+    return payload?.before && kind ? {event, payload, kind} : []
+  })
+  const mentioning = changing.map(({payload}) => payload)
+  const names = await loadReferencedNames(deps.db, kinds, ability, mentioning, state.lang)
+  return new Map(
+    changing.map((each) => {
+      const changes = listVisibleChanges(each, each.kind, ability, state.lang, names)
+      const labels = changes.filter(({field}) => isFieldChanged(each.payload, field)).map(({label}) => label)
+      return [each.event.id, [...new Set(labels)]]
+    }),
+  )
 }
 
 /**
