@@ -1,6 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
+import {modules} from '#app/modules.ts'
+import type {Module} from '#core'
+import {conflict} from '#lib'
+import {field, formGroup} from '#web'
 import {createPasswordAccount, testAccountPassword} from '../services/accounts/office.ts'
+import {serve, testDeps} from '../support/app.ts'
 import {postAcceptedForm, setUpMeetingForToday} from '../support/modules/committee/meetings.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp, warnsBeforeLeaving} from './support.ts'
@@ -137,6 +142,79 @@ test.serial('files uploaded after the session has expired are reported as not sa
   await page.waitForURL(url)
   await page.getByText('โปรดเลือกไฟล์แนบอีกครั้ง').waitFor()
   t.is(await page.getByRole('link', {name: 'ภาพ.png'}).count(), 0)
+})
+
+/** Opens a form that has a version, a file, a typed text (`process`) and a proposed text (`risk`). */
+async function openFormWithProposal(t: ExecutionContext) {
+  const record = {version: 1, process: '', proposal: 'ข้อเสนอแรก', basis: 'AAAAAAAA'}
+  const trial: Module = {
+    name: 'trial',
+    pages: {
+      under: ['trial'],
+      read: async () => (router, deps) =>
+        formGroup(router, deps, {messages: 'control', keyOf: () => 'control.step.addRow'})('edit', {
+          path: '/trial',
+          load: () => ({...record}),
+          fields: {
+            process: field.textarea(100),
+            risk: field.textarea(100),
+            scan: field.file({label: 'mandate.scan', optional: true}),
+          },
+          version: ({version}) => version,
+          values: ({process}) => ({process}),
+          proposes: {
+            values: async ({proposal}) => ({risk: proposal}),
+            widgets: async ({basis}) => ({risk: {proposal: {basis, difference: null}}}),
+            check: async () => [],
+          },
+          async run(_tx, _record, {process}, {version}) {
+            if (version !== record.version) throw conflict('refusal.changed')
+            Object.assign(record, {process, version: version + 1})
+          },
+          redirect: () => '/',
+          flash: 'mandate.said.recorded',
+        }),
+    },
+  }
+  const deps = await testDeps(t, {modules: [...modules, trial]})
+  const url = `${(await serve(t, deps)).url}/trial`
+  await createPasswordAccount(deps, 'somsri', ['administrator'])
+  const page = await house().visitor({refusals: 'expected'})
+  await page.goto(url)
+  await signIn(page)
+  await page.waitForURL(url)
+  page.on('dialog', (dialog) => dialog.accept())
+  const input = (name: string) => page.locator(`[name="${name}"]`)
+  const submit = async () => (await Promise.all([page.waitForResponse(url), save(page)]))[0].status()
+  return {page, url, record, input, submit}
+}
+
+test.serial('after a conflict with a file attached, the restored draft can be saved', async (t) => {
+  const {page, url, record, input, submit} = await openFormWithProposal(t)
+  await input('process').fill('ข้อความของฉัน')
+  await page.setInputFiles('[type=file]', file('ภาพ.png', sampleFileBytes.png))
+  record.version = 2
+  t.is(await submit(), 409)
+  await page.locator('[name=version][value="2"]').waitFor({state: 'attached'})
+  await page.goto(url)
+  await restored(page).waitFor()
+  t.deepEqual([await submit(), record.process], [303, 'ข้อความของฉัน'])
+})
+
+test.serial('a draft restores a proposed text only if it was edited, and then with its own basis', async (t) => {
+  const {page, url, record, input, submit} = await openFormWithProposal(t)
+  const reopenWith = async (proposal: string, basis: string) => {
+    Object.assign(record, {proposal, basis})
+    await page.goto(url)
+    return Promise.all(['process', 'risk', 'basis:risk'].map((name) => input(name).inputValue()))
+  }
+  await input('process').fill('ข้อความของฉัน')
+  record.version = 2
+  t.is(await submit(), 409)
+  await page.locator('[name=version][value="2"]').waitFor({state: 'attached'})
+  t.deepEqual(await reopenWith('ข้อเสนอที่สอง', 'BBBBBBBB'), ['ข้อความของฉัน', 'ข้อเสนอที่สอง', 'BBBBBBBB'])
+  await input('risk').fill('แก้เอง')
+  t.deepEqual(await reopenWith('ข้อเสนอที่สาม', 'CCCCCCCC'), ['ข้อความของฉัน', 'แก้เอง', 'BBBBBBBB'])
 })
 
 test.serial(

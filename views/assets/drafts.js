@@ -17,12 +17,16 @@ const addressKey = () => `${draftPrefix}opened by ${location.pathname}${location
 sessionStorage.removeItem(reloading)
 if (queryBeforeReload !== null) sessionStorage.setItem(addressKey(), queryBeforeReload)
 
+/** Whether the form shows the values that were just sent, instead of the stored ones. */
+let hasSentValues = Boolean(pageData.formPage) || queryBeforeReload !== null
+
 /** The query of the link that opened the form. It chooses a record or a type, so each query has its own draft. */
 const linkQuery = () => sessionStorage.getItem(addressKey()) ?? location.search
 
 function keyOf(form) {
   const hidden = [...form.querySelectorAll('input[type="hidden"]')]
     .filter(({name}) => !['version', 'baseline', 'submission', 'ticket', 'confirmed'].includes(name))
+    .filter(({name}) => !name.startsWith('basis:'))
     .map(({name, value}) => `${name}=${value}`)
   return draftPrefix + [form.getAttribute('action'), linkQuery(), ...hidden].join(' ')
 }
@@ -48,12 +52,23 @@ const nameOf = (field) => (isTick(field) ? `${field.name}=${field.value}` : fiel
 const propertyOf = (field) => (isTick(field) ? 'checked' : 'value')
 const versionOf = (form) => form.querySelector('[type="hidden"][name="version"]') ?? {}
 const baselineOf = (form) => form.querySelector('[type="hidden"][name="baseline"]') ?? {}
+/** The hidden input that says which proposal a field was written from. Only a proposed text has one. */
+const basisOf = (form, name) => form.elements.namedItem(`basis:${name}`)
 const read = (form) => JSON.parse(sessionStorage.getItem(keyOf(form)) ?? '{"values":{}}')
 
 function keep(form, fields, more = {}) {
   const typed = Object.fromEntries(fields.map((field) => [nameOf(field), field[propertyOf(field)]]))
+  const before = read(form)
+  const values = {...before.values, ...typed}
+  const bases = {...before.bases}
+  for (const {name, value, defaultValue} of fields.filter(({name}) => basisOf(form, name))) {
+    bases[name] = basisOf(form, name).value
+    // An unedited proposal is not stored, because it would be restored over a newer one.
+    if (value === defaultValue && !(hasSentValues && name in before.values)) delete values[name]
+  }
   const draft = {
-    values: {...read(form).values, ...typed},
+    values,
+    bases,
     version: versionOf(form).value,
     baseline: baselineOf(form).value,
     ...more,
@@ -70,7 +85,15 @@ function listLabels(fields) {
 }
 
 function restore(form) {
-  const {values, version, baseline = '', isWhole, hadFiles} = read(form)
+  const {values, version, baseline = '', bases = {}, isWhole, hadFiles} = read(form)
+  // An edited text comes back with the basis that it was written from, so that a newer proposal is still noticed. An
+  // answer to the difference from an older proposal no longer applies.
+  for (const [name, basis] of Object.entries(bases)) {
+    const input = basisOf(form, name)
+    if (!input || input.value === basis) continue
+    for (const key of Object.keys(values)) if (key.startsWith(`difference:${name}=`)) delete values[key]
+    if (name in values) input.value = basis
+  }
   const differing = fieldsOf(form, isWhole).filter(
     (field) => nameOf(field) in values && values[nameOf(field)] !== field[propertyOf(field)],
   )
@@ -126,16 +149,24 @@ for (const key of Object.keys(sessionStorage))
 /** Whether a form can be left without a warning: iOS never gives one, and phones unload background tabs silently. */
 const canBeLeftSilently = (form) => navigator.maxTouchPoints > 0 && form.matches('.shell form.form')
 
-// Drafts are restored after the other scripts have registered their change handlers.
-queueMicrotask(() => {
-  const hasSentValues = pageData.formPage || queryBeforeReload !== null
+/** Gives the drafts the version of the forms that the server has sent back, so that a reported conflict does not return. */
+function keepReturnedForms() {
+  hasSentValues = true
   for (const form of document.querySelectorAll(forms)) {
-    if (!hasSentValues) restore(form)
-    else if (!read(form).isWhole) continue
-    else if (canBeLeftSilently(form)) keep(form, fieldsOf(form, true), {isWhole: true})
+    if (!read(form).isWhole) continue
+    if (canBeLeftSilently(form)) keep(form, fieldsOf(form, true), {isWhole: true})
     else keep(form, [])
   }
+}
+
+// Drafts are restored after the other scripts have registered their change handlers.
+queueMicrotask(() => {
+  if (hasSentValues) keepReturnedForms()
+  else for (const form of document.querySelectorAll(forms)) restore(form)
 })
+
+// A refused upload replaces the form without loading a page.
+document.addEventListener('refused', keepReturnedForms)
 
 document.addEventListener('input', ({target}) => {
   if (!target.form?.matches(forms)) return

@@ -58,6 +58,7 @@ function showRefused(form, content) {
     const input = content.querySelector(`input[type="file"][name="${name}"]`)
     if (input) chooseAgain(input, chosen, content.querySelector('.form-errors')?.textContent ?? '')
   }
+  document.dispatchEvent(new Event('refused'))
   content.querySelector('.form-errors')?.focus()
   scrollTo(0, 0)
 }
