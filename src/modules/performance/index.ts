@@ -7,6 +7,7 @@ import {allOfficialsAudience, audienceWithPermission, combineTaskAudiences, defi
 import {abilities} from './abilities.ts'
 import {loadPerformanceActorLinks} from './actor-links.store.ts'
 import {agreementDeadlines, reportDeadlines} from './agreement/agreement.deadlines.ts'
+import {agreementConsistency} from './agreement/agreement.invariants.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
 import {agreementTasks} from './agreement/agreement.tasks.ts'
@@ -14,10 +15,13 @@ import {agreementSubject, agreementsPath} from './agreement/agreement.ts'
 import {agreementAgendaProposalKind} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
 import {listAppraisalCalendarEntries} from './appraisal/appraisal.calendar.ts'
+import {appraisalDateOrder} from './appraisal/appraisal.invariants.ts'
 import {appraisalRecords} from './appraisal/appraisal.record.ts'
 import {appraisalDeadlines} from './appraisal/appraisal.tasks.ts'
 import {appraisalFormsPath, createAppraisalsJob, syncAppraisalsJob} from './appraisal/appraisal.ts'
 import {createRoundAppraisals, syncAppraisalsNightly} from './appraisal/forms.actions.ts'
+import {scheduleSyncOfProposedIndicators} from './appraisal/proposed-indicators.actions.ts'
+import {oneUnitAssessor} from './assessor/unit-assessor.invariants.ts'
 import {performanceCalendarDuties} from './calendar-duties.store.ts'
 import {calibrationAbilities} from './calibration/calibration.abilities.ts'
 import {exportPendingAppraisalsJob, exportScoreDistributionJob, exportScoresJob} from './calibration/calibration.ts'
@@ -35,6 +39,7 @@ import {indicatorsPath} from './indicator/result.ts'
 import {createAgreementArchiveListener} from './paper/agreement-archive.ts'
 import {completeFullyReleasedRounds, createAppraisalScoreImportHandler} from './paper-scores/paper-scores.actions.ts'
 import {loadLateAnnouncementWarnings} from './round/announcement-warnings.ts'
+import {roundConsistency} from './round/round.invariants.ts'
 import {appraisalsPath, roundSubject} from './round/round.ts'
 
 export {getServingOfficialId, hasLeftService} from './actor-links.store.ts'
@@ -83,6 +88,7 @@ export const performance: Module = {
         },
       })
   },
+  invariants: [agreementConsistency, roundConsistency, appraisalDateOrder, oneUnitAssessor],
   ties: loadPerformanceActorLinks,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   pages: {
@@ -131,6 +137,7 @@ export const performance: Module = {
   listeners: (deps) => [
     {hears: ['FormerFile'], listen: completeFullyReleasedRounds},
     {hears: [agreementSubject], listen: createAgreementArchiveListener(deps)},
+    {hears: [agreementSubject], listen: scheduleSyncOfProposedIndicators},
   ],
   nav: [
     {

@@ -4,7 +4,7 @@ import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {fullName} from '#thai'
 import {type AgreementScale, getFrameworkVersion} from '../framework/framework.ts'
 import type {NewAgreement} from './agreement.fields.ts'
-import {agreements, assertNoDuplicateAgreement, findAgreementPartyOfficial} from './agreement.store.ts'
+import {agreements, findAgreementPartyOfficial, lockAgreementUnit} from './agreement.store.ts'
 import {type AgreementKey, agreementKinds, isPersonalAgreementLevel} from './agreement.ts'
 import {createAgreementPartyFinder} from './parties.ts'
 
@@ -63,7 +63,7 @@ export async function addAgreement(
   const person = side.officialId ? await findAgreementPartyOfficial(tx.db, side.officialId) : null
   const maker = person ? {name: fullName(person), post: person.positionTitle ?? ''} : await parties.of(side, 'maker')
   const receiver = await parties.of(side, 'receiver')
-  await assertNoDuplicateAgreement(tx.db, side)
+  await lockAgreementUnit(tx.db, side.unitId)
   return agreements.add(
     tx,
     'draft',

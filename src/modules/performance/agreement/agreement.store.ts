@@ -11,13 +11,13 @@ import {
   visible,
   type Writer,
 } from '#core'
-import {conflict, readJson} from '#lib'
+import {readJson} from '#lib'
 import {fiscalYearEndSql, leftServiceStatus, unitNameOn} from '#modules/personnel'
 import {authoredRequestsCondition} from '#services/approvals'
 import {maxUnfinishedWorkItems} from '#web'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
-import {type AgreementKey, agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
+import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
 
 export const agreements = entity('agreement', {
   subject: agreementSubject,
@@ -144,27 +144,9 @@ export async function listAgreementYears(db: Reader, ability: Ability): Promise<
   return rows.map(({fiscalYear}) => fiscalYear)
 }
 
-/**
- * Checks that the unit or official has no agreement yet for this fiscal year and framework.
- * @throws Refusal conflict otherwise.
- */
-export async function assertNoDuplicateAgreement(
-  db: Writer,
-  {framework, fiscalYear, unitId, officialId}: AgreementKey,
-): Promise<void> {
-  // Lock the unit, so that two concurrent requests cannot both pass the duplicate check.
-  await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', unitId)).execute()
-  const existing = await db
-    .selectFrom('agreement')
-    .select('id')
-    .where('framework', '=', framework)
-    .where('fiscalYear', '=', fiscalYear)
-    .where('unitId', '=', unitId)
-    .where('officialId', officialId === null ? 'is' : '=', officialId)
-    .where('state', '<>', 'cancelled')
-    .executeTakeFirst()
-  if (existing) throw conflict('agreement.problem.there')
-}
+/** Locks a unit, so that of two concurrent drafts of one agreement the second finds the first. */
+export const lockAgreementUnit = (db: Writer, unitId: string) =>
+  lockRow(db, db.selectFrom('unit').select('id').where('id', '=', unitId)).execute()
 
 /** Loads the name, position and unit of an official who makes an agreement. */
 export const findAgreementPartyOfficial = (db: Reader, id: string) =>

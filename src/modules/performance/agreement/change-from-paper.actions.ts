@@ -1,6 +1,6 @@
 // Records a change to an agreement that both parties signed on paper before it was entered in Mukda.
-import {type Deps, type Reader, type Tx, translator} from '#core'
-import {conflict, invalid, orNotFound} from '#lib'
+import {type Deps, type Tx, translator} from '#core'
+import {conflict, invalid, invalidField, orNotFound} from '#lib'
 import {correctPriorPaperApproval, submitForApproval, withdrawPriorPaperApproval} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
@@ -12,11 +12,9 @@ import {
   withdrawSignatures,
 } from '#services/signatures'
 import type {Day} from '#thai'
-import {buildFieldError} from '#web/fields'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
 import {findAgreementPaperSigner} from '../paper/paper.store.ts'
-import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
 import {
   agreementChangeOnPaperKey,
@@ -47,31 +45,6 @@ type SignedChange = ScannedPaper & {
 }
 
 /**
- * Returns the signature dates of the two versions of the agreement that come just before and just after this change.
- */
-async function neighbouringDays(db: Reader, row: AgreementTable, {edition}: AgreementChangeTable) {
-  const signed = (await listAgreementChanges(db, row.id)).filter(({state}) => state === 'signed')
-  const dayOf = (number: number) => signed.find((each) => each.edition === number)?.signedOn
-  return {previous: dayOf(edition - 1) ?? row.signedOn, next: dayOf(edition + 1)}
-}
-
-/**
- * Validates that an agreement's versions stay in date order. `days` pairs each form field with the date entered in it.
- */
-async function validateEditionDateOrder(
-  db: Reader,
-  row: AgreementTable,
-  change: AgreementChangeTable,
-  days: [string, Day][],
-) {
-  const {previous, next} = await neighbouringDays(db, row, change)
-  return days.flatMap(([field, day]) => [
-    ...(previous && day < previous ? [buildFieldError(field, 'agreement.changeFromPaper.early', {day: previous})] : []),
-    ...(next && day > next ? [buildFieldError(field, 'agreement.changeFromPaper.late', {day: next})] : []),
-  ])
-}
-
-/**
  * Applies a draft change to a performance agreement that was signed on paper, using the dates of the paper signatures.
  * @throws Refusal invalid, conflict
  */
@@ -94,12 +67,7 @@ export async function recordAgreementChangeFromPaper(
   )
     throw conflict('agreement.problem.unchanged')
   const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: input.makerName ?? row.makerName}
-  const days: [string, Day][] = [['doneOn', input.doneOn]]
-  if (input.makerSignedOn) days.push(['makerSignedOn', input.makerSignedOn])
-  const problems = [
-    ...validateAgreementComplete(row, after),
-    ...(await validateEditionDateOrder(tx.db, row, change, days)),
-  ]
+  const problems = validateAgreementComplete(row, after)
   if (problems.length > 0) throw invalid(problems)
   const field = input.makerName ? 'makerName' : 'makerSignedOn'
   const signatureId = await recordResponsiblePartyPaperSignature(tx, deps, row, maker.doneOn, field, {
@@ -146,9 +114,7 @@ export const agreementChangeOnPaperHandler: SignatureHandler = {
     const {doneOn} = facts
     // If both parties signed on the same date, the correction applies to both signatures.
     const makerSignedOn = change.makerSignedOn === entry.doneOn ? doneOn : (change.makerSignedOn ?? doneOn)
-    const problems = await validateEditionDateOrder(tx.db, row, change, [['doneOn', doneOn]])
-    if (makerSignedOn > doneOn) problems.push(buildFieldError('doneOn', 'agreement.fromPaper.makerLater'))
-    if (problems.length > 0) throw invalid(problems)
+    if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')
     if (makerSignedOn !== change.makerSignedOn) {
       const name = (await findAgreementPaperSigner(tx.db, row.id, change.id, 'maker')) ?? null
       await withdrawSignatures(tx, entry)

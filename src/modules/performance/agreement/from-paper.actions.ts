@@ -129,7 +129,6 @@ export const agreementOnPaperHandler: SignatureHandler = {
     const row = await agreements.locked(tx, entry.subjectId, null)
     const {doneOn} = facts
     const changedOn = (await listAgreementChanges(tx.db, row.id)).flatMap(({signedOn}) => signedOn ?? [])
-    if (changedOn.some((day) => day < doneOn)) throw invalidField('doneOn', 'agreement.fromPaper.afterChange')
     // If both parties signed on the same date, the correction applies to both signatures.
     const makerSignedOn = row.makerSignedOn === entry.doneOn ? doneOn : (row.makerSignedOn ?? doneOn)
     if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')

@@ -2,8 +2,10 @@
 
 import type {Tx} from '#core'
 import type {Day} from '#thai'
+import {overwriteAndPassDown} from '../cascade/cascaded-terms.actions.ts'
+import type {AgreementScale} from '../framework/framework.ts'
 import {assertResultTypesUnchanged} from '../indicator/indicator.actions.ts'
-import {insertIndicators, listAgreementIndicators, overwriteIndicator} from '../indicator/indicator.store.ts'
+import {insertIndicators, listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
 import {getTargetsForPeriod} from '../indicator/measurement.ts'
 import {indicatorResultWriter, listAgreementResults} from '../indicator/result.store.ts'
@@ -66,7 +68,7 @@ export async function undoAgreementChange(
 async function applyEdition(tx: Tx, row: AgreementTable, {scale, periods, indicators}: AgreementEdition) {
   const before = await listAgreementIndicators(tx.db, row.id)
   await assertResultTypesUnchanged(tx.db, row.id, indicators)
-  await overwriteIndicators(tx, before, indicators)
+  await overwriteIndicators(tx, before, indicators, scale)
   const allPeriods = [...new Set([...periods, ...(await listPeriodsWithData(tx.db, row.id))])].sort((a, b) => a - b)
   const agreed = {...row, scale, periods: JSON.stringify(allPeriods)}
   await rescoreAgreementResults(tx, agreed, indicators)
@@ -74,12 +76,17 @@ async function applyEdition(tx: Tx, row: AgreementTable, {scale, periods, indica
   return {scale, periods: agreed.periods}
 }
 
-async function overwriteIndicators(tx: Tx, before: readonly IndicatorTable[], agreed: readonly IndicatorTable[]) {
+async function overwriteIndicators(
+  tx: Tx,
+  before: readonly IndicatorTable[],
+  agreed: readonly IndicatorTable[],
+  scale: AgreementScale,
+) {
   const after = new Map(agreed.map((each) => [each.id, each]))
   for (const old of before) {
     const own = after.get(old.id)
     const next = own ? {...own, parentId: old.parentId} : {...old, weight: 0, number: after.size + old.number}
-    if (!isIndicatorDropped(old) || own) await overwriteIndicator(tx.db, {...next, version: old.version + 1})
+    if (!isIndicatorDropped(old) || own) await overwriteAndPassDown(tx, old, {...next, version: old.version + 1}, scale)
   }
   const known = new Set(before.map(({id}) => id))
   await insertIndicators(

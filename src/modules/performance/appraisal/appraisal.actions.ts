@@ -142,9 +142,7 @@ export async function recordAcknowledgementOnPaper(
 ): Promise<void> {
   const form = await lockAppraisal(tx, id, 'witness', input.version)
   const {signed, on, witness, reason} = input
-  if (on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
-  if (form.toldOn !== null && on < form.toldOn)
-    throw invalidField('on', 'appraisal.problem.beforeTold', {day: form.toldOn})
+  tx.recordsSignedPaper()
   const refusal = signed ? {} : {refusalWitness: witness, refusalReason: reason}
   const verb = signed ? 'acknowledged-on-paper' : 'acknowledgement-refused'
   await appraisalForms.change(tx, form, {state: 'acknowledged', acknowledgedOn: on, ...refusal}, verb)
@@ -168,11 +166,7 @@ export const developmentNeedWithdrawal = appraisalDevelopmentNeeds.withdrawal({
 
 /** Records that the official has complained about the result, and to whom. @throws Refusal invalid at `filedOn` */
 export async function fileAppraisalGrievance(tx: Tx, id: string, input: GrievanceInput): Promise<void> {
-  const form = await lockAppraisal(tx, id, 'grieve', null)
-  if (input.filedOn > tx.today) throw invalidField('filedOn', 'appraisal.problem.notYet')
-  if (form.toldOn !== null && input.filedOn < form.toldOn)
-    throw invalidField('filedOn', 'appraisal.problem.beforeTold', {day: form.toldOn})
-  const {officialId, unitId} = form
+  const {officialId, unitId} = await lockAppraisal(tx, id, 'grieve', null)
   await appraisalGrievances.add(tx, null, {appraisalId: id, officialId, unitId, ...input}, 'filed')
 }
 
@@ -188,9 +182,6 @@ export async function recordGrievanceOutcome(
   if (row.appraisalId !== id) throw notFound()
   if (await isOwnPersonnelFile(tx, row.officialId)) throw forbidden()
   if (row.decidedOn !== null) throw conflict('refusal.changed')
-  if (outcome.decidedOn > tx.today) throw invalidField('decidedOn', 'appraisal.problem.notYet')
-  if (outcome.decidedOn < row.filedOn)
-    throw invalidField('decidedOn', 'appraisal.problem.beforeFiled', {day: row.filedOn})
   await appraisalGrievances.change(tx, row, outcome, 'decided')
 }
 

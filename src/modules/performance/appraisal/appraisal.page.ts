@@ -63,10 +63,10 @@ function buildStages(form: AppraisalRow, shares: readonly AppraisalSegmentTable[
   }))
 }
 
-export const appraisalStatusBadge = ({state}: Pick<AppraisalTable, 'state'>, {t}: Pick<PageViewerContext, 't'>) => ({
-  tone: appraisalStateTones[state],
-  label: t(`appraisal.state.${state}`),
-})
+export const appraisalStatusBadge = (form: AppraisalTable, {t}: Pick<PageViewerContext, 't'>) =>
+  isImportedAppraisal(form)
+    ? {tone: 'good', label: t('paperScores.badge')}
+    : {tone: appraisalStateTones[form.state], label: t(`appraisal.state.${form.state}`)}
 
 export type AppraisalContent = {
   form: AppraisalRow
@@ -98,9 +98,7 @@ export function appraisalPage(read: AppraisalPageData, reader: PageViewerContext
   const cards = shares.map((share) => buildAppraisalSegmentCard(share, shares.length, read, canSeeLevels, reader))
   return {
     ...pageHead(fullName(form), ...buildAppraisalCrumbs(form, reader)),
-    status: isImportedAppraisal(form)
-      ? {tone: 'good', label: t('paperScores.badge')}
-      : appraisalStatusBadge(form, reader),
+    status: appraisalStatusBadge(form, reader),
     lead: [form.positionTitle, form.positionLevel, form.unitName].filter(Boolean).join(' · '),
     way: isImportedAppraisal(form) ? [] : buildStages(form, shares, reader),
     fromPaper: isImportedAppraisal(form)

@@ -26,6 +26,7 @@ import {
   buildNewAppraisalSegment,
   resolveAppraisalSuperiors,
 } from './new-form.ts'
+import {syncProposedIndicators} from './proposed-indicators.actions.ts'
 import {appraisalForms, appraisalSegments} from './records.store.ts'
 import {type AppraisalSegment, calculateAppraisalSegments} from './shares.ts'
 import {reassignAppraisalsToSuccessors} from './succession.actions.ts'
@@ -142,6 +143,7 @@ async function syncRoundWithRegister(
     add(made.parts)
   }
   progress(0.5)
+  if (known.size > 0) changed.push(...(await syncProposedIndicators(tx, context, people)))
   await insertAppraisals(tx.db, fresh)
   const succeeded = known.size > 0 ? await reassignAppraisalsToSuccessors(tx, round.id, hierarchy) : []
   return {made: fresh.forms.length, changed: new Set([...changed, ...succeeded]).size}

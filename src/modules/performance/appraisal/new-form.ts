@@ -133,14 +133,14 @@ export function buildNewAppraisalSegment(
     onPaper: 0,
     version: 1,
   }
-  return {row, items: buildItems(context, person, row)}
+  return {row, items: buildSegmentItems(context, person, row)}
 }
 
 /**
  * Builds a segment's items: the competencies of the position, and the agreement indicators for which the official is
  * responsible in that office.
  */
-function buildItems(
+export function buildSegmentItems(
   {competencies, house, indicators}: AppraisalCreationContext,
   person: AppraisedOfficial,
   share: AppraisalSegmentTable,

@@ -261,7 +261,7 @@ export const listOpenAppraisalSteps = cached(async (db: Reader, today: Day) => {
   ]
 })
 
-/** Counts a round's appraisals by status. */
+/** Counts a round's appraisals by status. Released results from paper count as 'imported', since nobody acknowledged them. */
 export async function countAppraisalsByStatus(
   db: Reader,
   ability: Ability,
@@ -269,12 +269,17 @@ export async function countAppraisalsByStatus(
 ): Promise<Map<string, number>> {
   const rows = await db
     .selectFrom('appraisal')
-    .select(({fn}) => ['state', fn.countAll().as('count')])
+    .select(({fn}) => [
+      sql<string>`case when state = 'acknowledged' and acknowledged_on is null then 'imported' else state end`.as(
+        'status',
+      ),
+      fn.countAll().as('count'),
+    ])
     .where('roundId', '=', roundId)
     .where(visible(ability, 'read', 'Appraisal', 'appraisal'))
-    .groupBy('state')
+    .groupBy('status')
     .execute()
-  return new Map(rows.map(({state, count}) => [state, Number(count)]))
+  return new Map(rows.map(({status, count}) => [status, Number(count)]))
 }
 
 /** Lists up to 100 appraisals in a round that have no appraiser for all or part of the appraisal period. */

@@ -193,7 +193,6 @@ async function findHeadsInCycles(db: Reader, hierarchy: AppraisalHierarchy, day:
 export async function endUnitAssessor(tx: Tx, id: string, {toDay, reason}: AssessorEnd): Promise<void> {
   const row = await unitAssessors.lockForUpdate(tx, id, 'edit', null)
   if (row.toDay !== null && row.toDay < tx.today) throw conflict('appraisal.problem.ended')
-  if (toDay < row.fromDay) throw invalidField('toDay', 'appraisal.problem.beforeBeginning', {day: row.fromDay})
   await unitAssessors.change(tx, row, {toDay}, 'ended', {reason})
   await scheduleJob(tx.db, syncOfAllOpenRounds)
 }

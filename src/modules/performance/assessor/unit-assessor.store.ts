@@ -29,6 +29,14 @@ export const listUnitAssessors = (db: Reader, ability: Ability) =>
 export const listAssessorsOfUnit = (db: Reader, unitId: string): Promise<UnitAssessorTable[]> =>
   db.selectFrom('unitAssessor').selectAll().where('unitId', '=', unitId).orderBy('fromDay', 'desc').execute()
 
+/** Lists all assignments of the units to which the given assignments belong. */
+export const listAssessorsOfSameUnits = (db: Reader, ids: string[]): Promise<UnitAssessorTable[]> =>
+  db
+    .selectFrom('unitAssessor')
+    .selectAll()
+    .where('unitId', 'in', db.selectFrom('unitAssessor').select('unitId').where('id', 'in', ids))
+    .execute()
+
 /** The unit in which each of these officials works today, by the official's id. */
 export async function loadUnitIdsByOfficial(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()

@@ -4,15 +4,14 @@ import type {Tx} from '#core'
 import {conflict, invalid, newId, notFound, type Problem} from '#lib'
 import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
 import {findVisibleAgreement} from '../agreement/agreement.store.ts'
-import {parseAgreementPeriods} from '../agreement/agreement.ts'
 import {formatWeight, hundredPercentWeight} from '../decimal.ts'
 import {type AgreementLevel, agreementLevels} from '../framework/framework.ts'
 import {type AgreementDraft, lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
 import {findVisibleIndicator, indicatorAuditDefinition} from '../indicator/indicator.store.ts'
 import {sumIndicatorWeights} from '../indicator/indicator.ts'
-import {parsePeriodTargets, serialisePeriodTargets} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
+import {adaptToLowerAgreement} from './cascaded-terms.actions.ts'
 import {saveCascadedWeight} from './negotiation.store.ts'
 
 export const cascadeIndicatorPath = (indicatorId: string): string => `${indicatorPath(indicatorId)}/carriers`
@@ -78,26 +77,18 @@ function validateTotalWeight(draft: AgreementDraft, parent: IndicatorTable, weig
   return [{field: 'weight', message: {key: 'cascade.problem.overWhole', values}}]
 }
 
-function copyPeriodTargets(parent: IndicatorTable, periods: readonly number[]): string | null {
-  const {prorated, own} = parsePeriodTargets(parent)
-  const shared = Object.entries(own).filter(([period]) => periods.includes(Number(period)))
-  return serialisePeriodTargets({prorated, own: Object.fromEntries(shared)})
-}
-
 const copyIndicator = (
   tx: Tx,
   parent: IndicatorTable,
   above: AgreementTable,
-  {id, scale, periods}: AgreementTable,
+  lower: AgreementTable,
   own: {weight: number; number: number},
 ): IndicatorTable => ({
-  ...parent,
+  ...adaptToLowerAgreement(parent, above.scale, lower),
   ...own,
   id: newId(),
-  agreementId: id,
+  agreementId: lower.id,
   parentId: parent.id,
-  targets: scale === above.scale ? parent.targets : '[]',
-  periodTargets: copyPeriodTargets(parent, scale === above.scale ? parseAgreementPeriods({periods}) : []),
   previousId: null,
   rollUp: null,
   ownerOfficialId: null,

@@ -18,6 +18,19 @@ export async function saveCascadedWeight(
   await db.insertInto('askedIndicator').values({agreementId, parentId, weight}).execute()
 }
 
+/** Lists the draft agreements to which an indicator is cascaded. */
+export async function listCarryingDraftIds(db: Reader, parentId: string): Promise<string[]> {
+  const rows = await db
+    .selectFrom('indicator')
+    .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
+    .select('agreement.id')
+    .where('indicator.parentId', '=', parentId)
+    .where('agreement.state', '=', 'draft')
+    .orderBy('agreement.id')
+    .execute()
+  return rows.map(({id}) => id)
+}
+
 /**
  * Loads an agreement and its indicators as proposed in a pending change request. If no change is pending, loads the
  * current agreement.

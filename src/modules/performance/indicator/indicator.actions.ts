@@ -7,6 +7,7 @@ import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
 import {agreementChanges, findOpenAgreementChange} from '../agreement/change.store.ts'
 import {buildAgreementEdition, getEditionAfterChange} from '../agreement/change.ts'
+import {overwriteAndPassDown} from '../cascade/cascaded-terms.actions.ts'
 import {deleteCascadedWeight} from '../cascade/negotiation.store.ts'
 import {formatWeight, hundredPercentWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
@@ -330,7 +331,10 @@ export async function saveDraftIndicators(
     return
   }
   const before = new Map(indicators.map((row) => [row.id, row]))
-  for (const row of rows) if (before.has(row.id) && before.get(row.id) !== row) await overwriteIndicator(tx.db, row)
+  for (const row of rows) {
+    const stored = before.get(row.id)
+    if (stored && stored !== row) await overwriteAndPassDown(tx, stored, row, agreement.scale)
+  }
   await insertIndicators(
     tx.db,
     rows.filter(({id}) => !before.has(id)),

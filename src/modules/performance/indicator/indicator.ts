@@ -72,6 +72,9 @@ export function validateWeightLimit(total: number, field: string): Problem[] {
   ]
 }
 
+export const validateWholeWeight = (total: number): Problem[] =>
+  total === hundredPercentWeight ? [] : [buildProblem('', 'notWhole', {total: formatWeight(total)})]
+
 /**
  * Returns true if an indicator's period targets are still valid. Changing its direction afterwards can invalidate them.
  */
@@ -99,11 +102,8 @@ export function validateIndicatorsForSigning(
 ): (Problem & {id: string | null})[] {
   const counted = rows.filter((row) => !isIndicatorDropped(row))
   if (counted.length === 0) return [{...buildProblem('', 'noIndicators'), id: null}]
-  const total = sumIndicatorWeights(counted)
   return [
-    ...(total === hundredPercentWeight
-      ? []
-      : [{...buildProblem('', 'notWhole', {total: formatWeight(total)}), id: null}]),
+    ...validateWholeWeight(sumIndicatorWeights(counted)).map((problem) => ({...problem, id: null})),
     ...counted
       .filter((row) => !hasTargets(row, scale))
       .map(({id, number}) => ({...buildProblem('', 'noTargets', {number, scale}), id})),

@@ -1,5 +1,5 @@
 import {type Action, assertVersionUnchanged, can, type Deps, type Tx} from '#core'
-import {conflict, invalid, invalidField, notFound, orNotFound} from '#lib'
+import {conflict, invalid, notFound, orNotFound} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {
   hasInterestInDocument,
@@ -8,14 +8,12 @@ import {
   type SignatureHandler,
   withdrawPaperEntries,
 } from '#services/signatures'
-import type {Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {agreementById, agreements} from '../agreement/agreement.store.ts'
 import {agreementSubject, isAgreementInForce} from '../agreement/agreement.ts'
 import {loadAgreementConflictsOfInterest, loadResponsiblePartySigningPolicy} from '../agreement/signer.actions.ts'
 import {assertReportingPeriodOpen, recordIndicatorResult} from '../indicator/result.actions.ts'
 import {agreementReportTemplate} from '../paper/report.paper.ts'
-import type {AgreementReportTable} from '../tables.ts'
 import {findChangedResultRows, type ResultGridRowInput, validateResultGrid} from './grid.ts'
 import {detectRolledUpResultChange} from './outdated.ts'
 import {
@@ -132,10 +130,6 @@ export async function reopenReport(
   await agreementReports.change(tx, report, none, 'report-reopened', {...about, reason})
 }
 
-function assertAfterEnd({endsOn}: AgreementReportTable, doneOn: Day): void {
-  if (doneOn < endsOn) throw invalidField('doneOn', 'agreement.report.letter.beforeEnd', {day: endsOn})
-}
-
 /**
  * Records a report that an agency sent by letter. HR enters its results beforehand, as the agency would.
  * @throws Refusal invalid if results are missing or the date is before the period's end; conflict if the report is
@@ -150,7 +144,6 @@ export async function recordAgreementReportFromLetter(
 ) {
   const {achievements, obstacles, plans, version, doneOn} = input
   const {agreement, report} = await lockReportForAction(tx, id, period, 'reopen', version)
-  assertAfterEnd(report, doneOn)
   await saveAgreementReportText(tx, id, period, {achievements, obstacles, plans, version})
   const on = {subjectId: id, unitId: agreement.unitId, partId: report.id}
   await recordSignature(tx, deps, 'agreement-reported', on, input)
@@ -182,7 +175,6 @@ export const agreementReportOnPaperHandler: SignatureHandler = {
     const {unitId} = await agreements.locked(tx, subjectId, null)
     const report = (await listAgreementReports(tx.db, subjectId)).find(({id}) => id === partId)
     if (!report) throw notFound()
-    assertAfterEnd(report, doneOn)
     await agreementReports.change(tx, report, {sentOn: doneOn}, 'reported', {unitId, after: {period: report.period}})
     await archiveIssuedDocument(tx, deps, agreementReportTemplate, report.id, {on: doneOn, isSamePaper: true})
   },

@@ -5,7 +5,7 @@ import {conflict, invalidField} from '#lib'
 import {listPaperEntries, signaturePath} from '#services/signatures'
 import type {Day} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {findEarliestEventDateAfterRelease, updateAppraisalReleaseDates} from './release-date.store.ts'
+import {updateAppraisalReleaseDates} from './release-date.store.ts'
 import {lockEditableAppraisalRound} from './round.actions.ts'
 import {appraisalRounds} from './round.store.ts'
 import {roundSubject} from './round.ts'
@@ -43,10 +43,7 @@ export async function correctReleaseDate(tx: Tx, id: string, {toldOn, reason, ve
   assertVersionUnchanged(round, version)
   const former = requireRoundReleaseDate(round)
   if (await findImportedScoresCorrectionPath(tx.db, round)) throw conflict('refusal.changed')
-  if (toldOn > tx.today) throw invalidField('toldOn', 'appraisal.problem.notYet')
   if (toldOn < round.endsOn) throw invalidField('toldOn', 'appraisal.problem.beforeEnd', {day: round.endsOn})
-  const latest = await findEarliestEventDateAfterRelease(tx.db, id, former)
-  if (latest && toldOn > latest) throw invalidField('toldOn', 'appraisalRound.releaseDate.tooLate', {day: latest})
   await updateAppraisalReleaseDates(tx.db, id, former, toldOn)
   await appraisalRounds.change(tx, round, {toldOn}, 'release-corrected', {
     before: {toldOn: former},

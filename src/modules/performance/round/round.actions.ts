@@ -206,9 +206,6 @@ export async function announceRound(
   const {version, scan, signerChanges, announcedOn, announcementNumber} = input
   const published = {announcedOn, announcementNumber}
   assertVersionUnchanged(round, version)
-  if (published.announcedOn > tx.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
-  if (round.approvedOn !== null && published.announcedOn < round.approvedOn)
-    throw invalidField('announcedOn', 'appraisalRound.problem.beforeApproval', {day: round.approvedOn})
   await assertValidAnnouncementNumber(tx, round, 'announcementNumber', {
     text: published.announcementNumber,
     on: published.announcedOn,

@@ -66,37 +66,16 @@ export function buildRoundRulesValues(round: AppraisalRoundTable) {
   }
 }
 
-/**
- * Validates a round's rules: the weights add up to 100, the bands' lower limits descend, and the deadlines of the steps
- * are in order.
- */
+/** Validates a round's weights and bands against its appraisal scheme. */
 export const validateRoundRules = (input: Partial<RoundRulesInput>, round: AppraisalRoundTable): Problem[] => [
-  ...validateWeights(input, getRoundScheme(round)),
+  ...validateResultsWeight(input, getRoundScheme(round)),
   ...validateBands(input, getRoundScheme(round)),
-  ...validateDeadlines(input, round),
 ]
 
-function validateWeights(
-  {resultsWeight, behaviourWeight}: Partial<RoundRulesInput>,
-  {resultsAtLeast}: AppraisalScheme,
-): Problem[] {
-  const problems: Problem[] = []
-  if (resultsWeight !== undefined && resultsWeight < resultsAtLeast)
-    problems.push(
-      buildFieldError('resultsWeight', 'appraisalRound.problem.results', {least: formatWeight(resultsAtLeast)}),
-    )
-  if (
-    resultsWeight !== undefined &&
-    behaviourWeight !== undefined &&
-    resultsWeight + behaviourWeight !== hundredPercentWeight
-  )
-    problems.push(
-      buildFieldError('behaviourWeight', 'appraisal.problem.weights', {
-        sum: formatWeight(resultsWeight + behaviourWeight),
-      }),
-    )
-  return problems
-}
+const validateResultsWeight = ({resultsWeight}: Partial<RoundRulesInput>, {resultsAtLeast}: AppraisalScheme) =>
+  resultsWeight !== undefined && resultsWeight < resultsAtLeast
+    ? [buildFieldError('resultsWeight', 'appraisalRound.problem.results', {least: formatWeight(resultsAtLeast)})]
+    : []
 
 function validateBands({bands = []}: Partial<RoundRulesInput>, {lowestPass}: AppraisalScheme): Problem[] {
   const unordered = bands.filter(({from}, at) => from >= (bands[at - 1]?.from ?? Infinity))
@@ -105,17 +84,6 @@ function validateBands({bands = []}: Partial<RoundRulesInput>, {lowestPass}: App
   const lowest = bands.at(-1)
   if (lowest?.from === undefined || lowest.from >= lowestPass) return []
   return [buildFieldError(`band${lowest.key}`, 'appraisalRound.problem.lowestPass', {least: formatWeight(lowestPass)})]
-}
-
-const deadlineFields = ['agreedBy', 'scoredBy', 'reviewedBy', 'acknowledgedBy'] as const
-
-function validateDeadlines(input: Partial<RoundRulesInput>, {startsOn, endsOn}: AppraisalRoundTable): Problem[] {
-  const earliest = [startsOn, endsOn, input.scoredBy, input.reviewedBy]
-  return deadlineFields.flatMap((step, at) => {
-    const day = input[step]
-    const before = earliest[at]
-    return day && before && day < before ? [buildFieldError(step, 'appraisalRound.problem.order', {day: before})] : []
-  })
 }
 
 export const roundPublicationFields = {

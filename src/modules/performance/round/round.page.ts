@@ -47,7 +47,7 @@ function countedBadge(
 ) {
   const badge = roundBadge(round, reader)
   if (!counts || !isPartlyReleased(round)) return badge
-  const released = (counts.get('told') ?? 0) + (counts.get('acknowledged') ?? 0)
+  const released = sumCounts(['told', 'acknowledged', 'imported'].map((status) => counts.get(status) ?? 0))
   const total = sumCounts([...counts.values()])
   return {...badge, label: reader.t('appraisalRound.toldSoFar', {told: released, total})}
 }
@@ -123,7 +123,7 @@ export function roundPage(read: RoundPageData, reader: PageViewerContext) {
     citation: buildCitation(read, reader),
     tiles: forms
       ? [...forms.counts].map(([of, count]) => ({
-          label: t(`appraisal.state.${of}`),
+          label: t(of === 'imported' ? 'paperScores.badge' : `appraisal.state.${of}`),
           value: String(count),
           note: null,
           href: null,

@@ -64,6 +64,7 @@ import {
   roundRulesFields,
   validateRoundRules,
 } from './round.fields.ts'
+import {roundConsistency} from './round.invariants.ts'
 import {roundBadge, roundPage, roundsPage} from './round.page.ts'
 import {roundApproval} from './round.paper.ts'
 import {
@@ -149,7 +150,10 @@ export function roundRoutes(router: Routes, deps: Deps): void {
       isCivilServantRound(round) ? {} : Object.fromEntries(competencyPositionTypes.map((_, at) => [`type${at}`, null])),
     values: buildRoundRulesValues,
     version: (round) => round.version,
-    check: validateRoundRules,
+    check: (input, round) => [
+      ...validateRoundRules(input, round),
+      ...roundConsistency.listProblems(deps.clock.today(), {...input, startsOn: round.startsOn, endsOn: round.endsOn}),
+    ],
     run: (tx, {id}, input, {version}) => updateAppraisalRoundRules(tx, id, {...input, version}),
     flash: 'appraisalRound.said.settled',
   })

@@ -1,5 +1,5 @@
 import type {Deps, Tx} from '#core'
-import {conflict, invalidField} from '#lib'
+import {conflict} from '#lib'
 import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {field, type VersionedInput} from '#web'
 import {hundredPercentWeight, weightDecimalPlaces} from '../../decimal.ts'
@@ -43,9 +43,6 @@ export async function publishTopRatedOfficials(
 ): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, roundId, 'open', 'told')
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
-  if (published.publishedOn > tx.today) throw invalidField('publishedOn', 'appraisal.problem.notYet')
-  if (published.publishedOn < round.toldOn)
-    throw invalidField('publishedOn', 'appraisal.problem.beforeTold', {day: round.toldOn})
   const before = await lockTopRatingsAnnouncement(tx.db, roundId)
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (published.number && published.number !== before?.number)
