@@ -126,6 +126,7 @@ async function seedSelfAssessment(deps: Deps, {year, ago, on, completedOn}: Self
     const version = (await assessmentById(tx.db, id))?.version ?? 1
     await concludeAssessment(tx, then, id, {
       verdict: text.selfAssessment.verdict,
+      verdictReason: null,
       summary: summaryOf(false),
       recommendations: [],
       completedOn,

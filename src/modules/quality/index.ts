@@ -4,6 +4,7 @@ import {canSome, hasRole, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {audienceWithPermission, combineTaskAudiences, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
+import {assessmentDateOrder} from './assessment/assessment.invariants.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {externalAssessmentRuleSubject} from './assessment/external-assessment.rule-subject.ts'
 import {resolveAssessmentScope} from './assessor/assessment-scope.ts'
@@ -69,6 +70,7 @@ export const quality: Module = {
       delegation: {matter: 'quality-letters', label: 'quality.delegableDocuments'},
     },
   },
+  invariants: [assessmentDateOrder],
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: assessorPanels,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,

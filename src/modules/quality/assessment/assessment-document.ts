@@ -53,6 +53,7 @@ const scoreHeading = 'คะแนนรายมาตรฐาน'
 const planHeading = 'แผนปรับปรุง'
 const earlierHeading = 'ข้อเสนอแนะจากการประเมินครั้งก่อนที่ยังไม่ยุติ'
 const resultLabel = 'ผลการประเมิน'
+const reasonLabel = 'เหตุผลประกอบผลการประเมิน'
 const planColumns = ['สิ่งที่จะทำ', 'ผู้รับผิดชอบ', 'กำหนดเสร็จ']
 
 /** Counts the improvements that a report prints without an owner or without a due date. */
@@ -166,6 +167,7 @@ function buildFactRows(reported: AssessmentReportData) {
     ...buildAssessorRows(reported),
     describeDates(row),
     {label: resultLabel, value: verdict && score ? `${verdict} (${score})` : (verdict ?? score ?? '-')},
+    ...(row.verdictReason ? [{label: reasonLabel, value: row.verdictReason}] : []),
     ...(row.verdictByName ? [{label: 'ผู้สรุปผลการประเมิน', value: row.verdictByName}] : []),
   ]
 }
@@ -256,6 +258,7 @@ export function listAssessmentResultFacts(reported: AssessmentReportData): Reque
     ...(!isSelfAssessment(row) && listAssessorFacts(reported)),
     มาตรฐานที่ใช้ประเมิน: codedFact(row.edition, by.name.th),
     ผลการประเมิน: getManuallyEnteredVerdict(row, scores) ?? null,
+    ...(row.verdictReason && {[reasonLabel]: row.verdictReason}),
     คะแนนรวม: calculateAssessmentResult(scores, by.scale)?.percent.toFixed(1) ?? row.statedScore,
     สรุปผล: row.summary,
     คะแนนรายมาตรฐาน: [...averages].map(([code, {average}]) => ({

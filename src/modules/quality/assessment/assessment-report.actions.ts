@@ -1,5 +1,5 @@
 import type {Deps, ReasonOnlyInput, Tx} from '#core'
-import {conflict, invalidField} from '#lib'
+import {conflict} from '#lib'
 import {applyOfficeTemplateEdits} from '#modules/audit'
 import {
   type ApprovalResult,
@@ -59,7 +59,9 @@ export async function applyAssessmentDecision(
 ): Promise<void> {
   const row = await assessments.locked(tx, id, null)
   // An amended report needs a new cover letter, so the earlier letter's number and date are cleared.
-  const noted = isBeingAmended(row) ? {sentOn: null, sentLetter: null} : {reportedOn: on}
+  // So does a report that was reopened after its letter was sent.
+  const needsNewLetter = isBeingAmended(row) || (row.sentOn !== null && row.sentOn < on)
+  const noted = {...(needsNewLetter && {sentOn: null, sentLetter: null}), ...(!isBeingAmended(row) && {reportedOn: on})}
   const changes =
     state === 'noted' ? {state: 'reported' as const, ...noted} : {state: 'concluded' as const, document: null}
   await assessments.change(tx, row, {...changes, decisionId}, state, {after: {day: on}})
@@ -90,8 +92,6 @@ export async function recordAssessmentResultsSent(
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   if (row.reportedOn === null || isBeingAmended(row)) throw conflict('assessment.problem.notReported')
-  if (sentOn > tx.today) throw invalidField('sentOn', 'assessment.problem.future')
-  if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
   // Older Mukda versions calculated a verdict automatically. If no person stated a verdict, the calculated verdict is
   // cleared before the letter is first sent.
   const isUnstated =

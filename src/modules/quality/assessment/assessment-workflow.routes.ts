@@ -19,8 +19,7 @@ import {
   groupRecommendationFields,
   validateRecommendations,
 } from '../improvement/recommendation.fields.ts'
-import {findScoreBandForPercent} from '../standard/bands.ts'
-import {readVerdictScoreBands} from '../standard/edition-choice.store.ts'
+import {isBandName} from '../standard/bands.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {
   adoptCurrentStandardsEdition,
@@ -38,6 +37,7 @@ import {
   discardAssessmentFields,
   validateConclusionDates,
 } from './assessment.fields.ts'
+import {assessmentDateOrder} from './assessment.invariants.ts'
 import {assessmentApprovalKind, assessmentMemorandumTemplate} from './assessment.paper.ts'
 import {requireVisibleAssessment} from './assessment.routes.ts'
 import {
@@ -67,6 +67,7 @@ import {sendAssessmentDraft, submitResponsesToAssessors} from './practice-score.
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {calculateAssessmentResult} from './practice-score.ts'
 import {findPreviousLetter} from './previous-letter.ts'
+import {loadScoreBand} from './read-report.ts'
 import {loadUnconfirmedScaleWarning} from './scale-caveat.ts'
 
 const assessmentRoute = assessmentPath(':id')
@@ -135,6 +136,10 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
     part: signedDocumentPart(deps, assessmentResultsLetterTemplate, {day: 'sentOn', number: 'sentLetter'}),
     values: (row) => row,
     ...versionAndLead,
+    check: ({sentOn = null}, row) =>
+      assessmentDateOrder
+        .listProblems(deps.clock.today(), {...row, sentOn}, row)
+        .map((problem) => ({...problem, field: 'sentOn'})),
     run: (tx, {id}, input, {version}) => recordAssessmentResultsSent(tx, deps, id, {...input, version}),
     flash: 'assessment.said.sent',
   })
@@ -144,6 +149,12 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
     ...correctionForm(deps, assessmentDatesCorrection),
     fields: assessmentDatesFields,
     adapt: (row) => (wasReportedToGovernorOnPaper(row) ? {} : {reportedOn: null}),
+    check: ({improvementPlanOn, reportedOn, ...dates}, row) =>
+      validateConclusionDates(
+        {...dates, improvementPlanOn: improvementPlanOn ?? row.improvementPlanOn, ...(reportedOn && {reportedOn})},
+        deps.clock.today(),
+        row,
+      ),
     lead: versionAndLead.lead,
   })
   form('amend', {
@@ -187,14 +198,16 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       recommendations: buildRecommendationRowsField(await listAssessmentImprovements(db, row.id), ctx),
       ...(isBeingAmended(row) && {completedOn: null, improvementPlanOn: null, reportedOn: null}),
     }),
-    widgets: (row) => ({
+    widgets: async (row) => ({
       verdict: {optional: isSelfAssessment(row)},
+      verdictReason: row.verdictReason || (await loadScoreBand(db, row)) ? {} : null,
       improvementPlanOn: row.onPaper ? {} : null,
       reportedOn: isPriorYearAssessmentOnPaper(row, clock.today()) ? {} : null,
     }),
     values: async (row) => ({
       ...buildRecommendationFormValues(await listAssessmentImprovements(db, row.id)),
       verdict: row.verdict,
+      verdictReason: row.verdictReason,
       summary: row.summary,
       completedOn: isPriorYearAssessmentOnPaper(row, clock.today()) ? row.dueOn : clock.today(),
     }),
@@ -207,8 +220,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       const by = requireStandardsEdition(row.edition)
       const scores = await scoresOfAssessments(db, [row.id])
       const result = calculateAssessmentResult(scores, by.scale)
-      const band =
-        result && findScoreBandForPercent(await readVerdictScoreBands(db, row.unitId, by), result.percent)?.[row.lang]
+      const band = (await loadScoreBand(db, row))?.[row.lang]
       return {
         ...(await page()),
         ...groupRecommendationFields(form),
@@ -220,11 +232,16 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
           t(band ? 'assessment.wouldBe' : 'assessment.total', {percent: result.percent.toFixed(1), band: band ?? ''}),
       }
     },
-    check(input, row) {
+    async check(input, row) {
       const lacksVerdict = !isSelfAssessment(row) && !input.verdict
+      const band = await loadScoreBand(db, row)
+      const lacksReason = band && input.verdict && input.verdictReason === null && !isBandName(band, input.verdict)
       return [
         ...(lacksVerdict ? [buildFieldError('verdict', 'form.required')] : []),
-        ...validateConclusionDates(input, clock.today()),
+        ...(lacksReason
+          ? [buildFieldError('verdictReason', 'assessment.problem.departsFromBand', {band: band[row.lang]})]
+          : []),
+        ...validateConclusionDates(input, clock.today(), row),
         ...validateRecommendations(input.recommendations),
       ]
     },

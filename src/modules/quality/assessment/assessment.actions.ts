@@ -1,5 +1,5 @@
 import {type Action, can, type Deps, type ExtraEventFields, insertOrRejectDuplicate, type NewRow, type Tx} from '#core'
-import {conflict, invalid, invalidField} from '#lib'
+import {conflict, invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {withdrawReturnedRequest} from '#services/approvals'
 import {logBackdatedActionForAuditors} from '#services/late-entries'
@@ -17,12 +17,11 @@ import {
 } from '../improvement/recommendation.actions.ts'
 import {loadUnitStandardsEdition} from '../standard/edition-choice.store.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
-import {
-  type AssessmentConclusionInput,
-  type ConclusionDates,
-  type DiscardAssessmentInput,
-  type NewExternalAssessment,
-  validateConclusionDates,
+import type {
+  AssessmentConclusionInput,
+  ConclusionDates,
+  DiscardAssessmentInput,
+  NewExternalAssessment,
 } from './assessment.fields.ts'
 import {assessments, latestSelfAssessment} from './assessment.store.ts'
 import {
@@ -208,7 +207,7 @@ export async function concludeAssessment(
   tx: Tx,
   deps: Deps,
   id: string,
-  {verdict, summary, recommendations, version, ...dates}: AssessmentConclusionInput,
+  {verdict, verdictReason, summary, recommendations, version, ...dates}: AssessmentConclusionInput,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
   if (!isOpenForScoring(row)) throw conflict('assessment.problem.notScoring')
@@ -222,7 +221,7 @@ export async function concludeAssessment(
   await saveRecommendationRows(tx, row, recommendations)
   const verdictByName = verdict && !isSelfAssessment(row) && row.onPaper === 0 ? tx.actor.name : null
   await completeAssessment(tx, deps, row, {
-    result: {verdict, verdictByName, summary},
+    result: {verdict, verdictReason, verdictByName, summary},
     dates,
     listsAllRecommendations: !isOverall,
   })
@@ -255,8 +254,6 @@ export async function completeAssessment(
 ): Promise<void> {
   const stated = {...result, conclusion: null, state: 'concluded'} as const
   if (isBeingAmended(row)) return assessments.change(tx, row, stated, 'concluded', event)
-  const problems = validateConclusionDates(dates, tx.today)
-  if (problems.length > 0) throw invalid(problems)
   const {completedOn, reportedOn} = dates
   const actions = await listAssessmentImprovements(tx.db, row.id)
   const isPlanComplete = listsAllRecommendations && actions.filter(isImprovementActive).every(isImprovementPlanned)

@@ -1,13 +1,16 @@
 // The form fields for an assessment and for scoring a single practice.
+
 import type {Translate} from '#core'
 import {mistakenlyAttachedScansField} from '#services/signatures'
 import {correctionReason, field, type Input, type Option, type VersionedInput} from '#web'
 import {buildFieldError, optionalChoice, optionalText, requiredChoice, wholeNumber} from '#web/fields'
 import {buildRecommendationRowsField} from '../improvement/recommendation.fields.ts'
 import type {ScoringScale} from '../standard/standard.ts'
+import {assessmentDateOrder} from './assessment.invariants.ts'
 import {externalAssessmentMethods} from './assessment.ts'
 import {externalAssessmentKinds} from './external-kind.ts'
 import {isLowScore, listAllowedScores} from './practice-score.ts'
+import type {QualityAssessmentTable} from './tables.ts'
 
 export const assessmentFiscalYearField = field.custom(
   {kind: 'select', label: 'audit.fiscalYear', blank: null},
@@ -45,6 +48,7 @@ const paperDateField = (name: string) =>
  */
 export const conclusionFields = {
   verdict: field.text(240, {help: true, optional: true}),
+  verdictReason: field.textarea(2000, {help: true, optional: true, rows: 3}),
   summary: field.textarea(8000, {label: 'assessment.summary', rows: 8}),
   completedOn: field.asRemovableField(field.date({label: 'assessment.fact.completedOn'})),
   improvementPlanOn: paperDateField('improvementPlanOn'),
@@ -54,12 +58,6 @@ export const conclusionFields = {
 export type AssessmentConclusionInput = VersionedInput<typeof conclusionFields>
 
 export type ConclusionDates = Pick<AssessmentConclusionInput, 'completedOn' | 'improvementPlanOn' | 'reportedOn'>
-
-const checkConclusion = ({completedOn, ...after}: Partial<ConclusionDates>) =>
-  (['improvementPlanOn', 'reportedOn'] as const).flatMap((name) => {
-    const day = after[name]
-    return completedOn && day && day < completedOn ? [buildFieldError(name, 'assessment.problem.beforeCompleted')] : []
-  })
 
 export const assessmentStartDateField = field.actDay({
   label: 'assessment.fact.startsOn',
@@ -91,12 +89,27 @@ export const receivedReportFields = {
 }
 export type ReceivedAssessorReportInput = Input<typeof receivedReportFields>
 
-/** Validates the dates of a conclusion against today and against each other. */
-export const validateConclusionDates = (dates: Partial<ConclusionDates>, today: string) => [
-  ...(['completedOn', 'improvementPlanOn', 'reportedOn'] as const)
-    .filter((name) => (dates[name] ?? '') > today)
-    .map((name) => buildFieldError(name, 'assessment.problem.future')),
-  ...checkConclusion(dates),
+/**
+ * Validates that an improvement plan's typed date does not precede the completion. It is no invariant, because a
+ * reopened assessment keeps its plan when it is completed again.
+ */
+const validateImprovementPlanDate = ({completedOn, improvementPlanOn}: Partial<ConclusionDates>) =>
+  completedOn && improvementPlanOn && improvementPlanOn < completedOn
+    ? [buildFieldError('improvementPlanOn', 'assessment.problem.beforeCompleted')]
+    : []
+
+/** Lists the errors in the dates that a form states. `stored` is omitted for a new assessment. */
+export const validateConclusionDates = (
+  dates: Partial<ConclusionDates>,
+  today: string,
+  stored?: QualityAssessmentTable,
+) => [
+  ...assessmentDateOrder.listProblems(
+    today,
+    {...stored, ...dates, ...(dates.reportedOn && {decisionId: null})},
+    stored,
+  ),
+  ...validateImprovementPlanDate(dates),
 ]
 
 /** The fields for correcting an assessment's dates. A date that is left empty is not changed. */

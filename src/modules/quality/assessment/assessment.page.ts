@@ -287,6 +287,9 @@ function buildFactList({row, by, scores, previousLetter: previous}: AssessmentPa
     fact(t('assessment.fact.edition'), by.name[lang]),
     ...splitTrimmedLines(row.assessorNames).map((name) => fact(t('assessment.field.assessorNames'), name)),
     ...(row.statedScore ? [fact(t('assessment.field.statedScore'), row.statedScore)] : []),
+    ...(row.verdictReason && isAssessmentCompleted(row)
+      ? [fact(t('assessment.field.verdictReason'), row.verdictReason)]
+      : []),
     ...(row.verdictByName && isAssessmentCompleted(row)
       ? [fact(t('assessment.field.verdictByName'), row.verdictByName)]
       : []),

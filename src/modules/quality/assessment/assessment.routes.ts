@@ -95,6 +95,7 @@ function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, l
       badge: assessmentBadge(row, t),
       conclusion: getManuallyEnteredVerdict(row, scores),
       percent: row.completedOn === null ? null : (percentOf(row)?.toFixed(1) ?? null),
+      statedScore: row.statedScore,
       completedOn: row.completedOn === null ? null : formatDay(row.completedOn, lang, 'short'),
     })),
     next: null,

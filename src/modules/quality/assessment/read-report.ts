@@ -1,4 +1,5 @@
 // Reads everything that the report of an assessment contains.
+
 import type {Reader} from '#core'
 import {assessorsById} from '../assessor/assessor.store.ts'
 import {listAssessmentSelections} from '../assessor/selection.store.ts'
@@ -8,9 +9,12 @@ import {
   listAssessmentImprovements,
   readEarlierImprovements,
 } from '../improvement/improvement.store.ts'
+import {findScoreBandForPercent} from '../standard/bands.ts'
+import {readVerdictScoreBands} from '../standard/edition-choice.store.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import type {AssessmentReportData} from './assessment-document.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
+import {calculateAssessmentResult} from './practice-score.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 export const readAssessmentReportData = async (
@@ -42,4 +46,11 @@ export async function readAssessmentAuthors(
     ...each,
     leads: selections.some((part) => part.assessorId === each.id && part.role === 'lead'),
   }))
+}
+
+/** Finds the office's band for an assessment's total score. There is none without scores, or without bands. */
+export async function loadScoreBand(db: Reader, {id, unitId, edition}: QualityAssessmentTable) {
+  const by = requireStandardsEdition(edition)
+  const result = calculateAssessmentResult(await scoresOfAssessments(db, [id]), by.scale)
+  return result ? findScoreBandForPercent(await readVerdictScoreBands(db, unitId, by), result.percent) : undefined
 }

@@ -1,6 +1,6 @@
 // Records an external assessment from the report that its assessors sent.
 import type {Deps, ReasonOnlyInput, Tx} from '#core'
-import {conflict, invalid, invalidField, type Problem, pluckIds} from '#lib'
+import {conflict, invalidField, type Problem, pluckIds} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {withdrawReturnedRequest} from '#services/approvals'
 import {attachUploads, filesOfRecord} from '#services/files'
@@ -16,15 +16,18 @@ import {addAssessment, completeAssessment, discardAssessment} from './assessment
 import {type ReceivedAssessorReportInput, validateConclusionDates} from './assessment.fields.ts'
 import {assessments, listUnitAssessments} from './assessment.store.ts'
 import {assessmentSubject, canRecordAssessorReport, isAssessmentCompleted, mayWithdrawReport} from './assessment.ts'
-import {validateDateNotAfterNextStage} from './assessment-dates.actions.ts'
 import {findExternalAssessmentKind} from './external-kind.ts'
 import {hasPracticeScoreRows} from './practice-score.store.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
-export function validateReceivedReport(input: Partial<ReceivedAssessorReportInput>, today: Day): Problem[] {
+export function validateReceivedReport(
+  input: Partial<ReceivedAssessorReportInput>,
+  today: Day,
+  stored?: QualityAssessmentTable,
+): Problem[] {
   const {edition} = input
   return [
-    ...validateConclusionDates(input, today),
+    ...validateConclusionDates(input, today, stored),
     ...(edition && !findStandardsEdition(edition) ? [buildFieldError('edition', 'form.choiceUnknown')] : []),
     ...validateRecommendations(input.recommendations),
   ]
@@ -68,14 +71,13 @@ export async function saveReceivedReport(
   if (others.some((each) => each.kind === kind && each.fiscalYear === fiscalYear))
     throw invalidField('year', 'assessment.problem.there', {year: fiscalYear})
   if (row.sentOn && row.state === 'reported' && !input.reportedOn) throw invalidField('reportedOn', 'form.required')
-  const problems = validateDateNotAfterNextStage('reportedOn', input.reportedOn, row.sentOn)
-  if (problems.length > 0) throw invalid(problems)
   const result = {
     kind,
     form,
     fiscalYear,
     assessorNames,
     verdict,
+    verdictReason: null,
     verdictByName: null,
     statedScore,
     summary,

@@ -98,7 +98,7 @@ export function receivedReportRoutes(router: Routes, deps: Deps): void {
       }
     },
     version: (row) => row.version,
-    check: (input) => validateReceivedReport(input, deps.clock.today()),
+    check: (input, row) => validateReceivedReport(input, deps.clock.today(), row),
     run: (tx, {id}, input, {version}) => saveReceivedReport(tx, deps, {id, version}, input),
   })
   form('withdrawReport', {

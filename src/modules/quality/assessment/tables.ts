@@ -36,6 +36,8 @@ export type QualityAssessmentTable = RecordedByColumns & {
   state: AssessmentState
   conclusion: string | null
   verdict: string | null
+  /** Why the verdict departs from the office's score bands. */
+  verdictReason: string | null
   /** The external assessor who signed the verdict in Mukda. */
   verdictByName: string | null
   /**

@@ -1,5 +1,5 @@
 // Score bands map a percentage to a rating, such as 'good' from 80. The rating is only a suggestion: the person who
-// concludes the assessment decides the verdict.
+// concludes the assessment decides the verdict, and gives a reason for departing from the band.
 import {arabicDigits} from '#thai'
 
 type Band = {from: number; th: string; en: string}
@@ -19,3 +19,9 @@ export function parseScoreBands(text: string): Band[] | null {
 
 export const findScoreBandForPercent = (bands: readonly Band[], percent: number): Band | undefined =>
   bands.toSorted((a, b) => b.from - a.from).find(({from}) => from <= percent)
+
+const normalise = (name: string): string => arabicDigits(name).replace(/\s/g, '').toLowerCase()
+
+/** Whether a verdict is the band's name in either language, apart from spacing and case. */
+export const isBandName = ({th, en}: Band, verdict: string): boolean =>
+  [th, en].map(normalise).includes(normalise(verdict))
