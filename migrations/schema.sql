@@ -199,6 +199,8 @@
 -- 0213-drop-record-signature-lines
 -- 0214-facts-of-pending-requests
 -- 0215-invariants-and-proposed-texts
+-- 0216-finding-receipts
+-- 0217-verdict-reason
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -2444,7 +2446,7 @@ CREATE TABLE IF NOT EXISTS quality_assessment (
   sent_letter text check (length(sent_letter) <= 255 and substr(sent_letter, -1) <> ' '),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, verdict text check (length(verdict) <= 255 and substr(verdict, -1) <> ' '), verdict_by_name text check (length(verdict_by_name) <= 255 and substr(verdict_by_name, -1) <> ' '), stated_score text check (length(stated_score) <= 255 and substr(stated_score, -1) <> ' '), assessor_names text check (substr(assessor_names, -1) <> ' '), covers_all_standards integer check (covers_all_standards in (0, 1)), assessors_confirmed integer check (assessors_confirmed in (0, 1)),
+  version integer not null, verdict text check (length(verdict) <= 255 and substr(verdict, -1) <> ' '), verdict_by_name text check (length(verdict_by_name) <= 255 and substr(verdict_by_name, -1) <> ' '), stated_score text check (length(stated_score) <= 255 and substr(stated_score, -1) <> ' '), assessor_names text check (substr(assessor_names, -1) <> ' '), covers_all_standards integer check (covers_all_standards in (0, 1)), assessors_confirmed integer check (assessors_confirmed in (0, 1)), verdict_reason text check (substr(verdict_reason, -1) <> ' '),
   foreign key (unit_id) references unit (id),
   constraint quality_assessment_of_year unique (unit_id, fiscal_year, kind)
 ) strict;
@@ -6011,3 +6013,21 @@ CREATE TABLE IF NOT EXISTS text_basis (
 ) strict;
 
 CREATE INDEX text_basis_outdated on text_basis (is_outdated);
+
+CREATE TABLE IF NOT EXISTS finding_receipt (
+  id text not null primary key check (length(id) = 26),
+  finding_id text not null check (length(finding_id) = 26),
+  follow_up_id text check (length(follow_up_id) = 26),
+  received_on text not null check (received_on like '____-__-__'),
+  amount integer not null check (typeof(amount) in ('integer', 'null')),
+  reference text check (length(reference) <= 255 and substr(reference, -1) <> ' '),
+  recorded_at text not null,
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
+  version integer not null,
+  foreign key (finding_id) references finding (id),
+  foreign key (follow_up_id) references follow_up (id)
+) strict;
+
+CREATE INDEX finding_receipt_finding on finding_receipt (finding_id);
+
+CREATE INDEX finding_receipt_follow_up on finding_receipt (follow_up_id);

@@ -8,6 +8,7 @@ import {runQueuedLedgerTests} from './analytics/analysis/analysis.actions.ts'
 import {exportHitsJob, exportRankingJob, ledgerTestJobName} from './analytics/analysis/analysis.ts'
 import {backfillAnalysisCoverage} from './analytics/analysis/coverage.job.ts'
 import {loadHitsSheet} from './analytics/analysis/hits.sheet.ts'
+import {ledgerFindingTexts, refreshLedgerFindings} from './analytics/analysis/ledger-finding.texts.ts'
 import {loadRankingSheet} from './analytics/analysis/ranking.sheet.ts'
 import {ledgerImportHandler} from './analytics/ledger/ledger.actions.ts'
 import {importLedgerFile} from './analytics/ledger/ledger.job.ts'
@@ -31,8 +32,10 @@ import {auditResultsLivePage} from './follow-up/annual-report/live.ts'
 import {agencyAuditsPath} from './follow-up/auditee/notice.ts'
 import {findingsSheet} from './follow-up/finding/board/board.sheet.ts'
 import {exportFindingsJob} from './follow-up/finding/board/board.ts'
+import {findingInvariant} from './follow-up/finding/finding.invariants.ts'
 import {findingAgendaProposals} from './follow-up/finding/offer/offer.ts'
 import {findingRuleSubject} from './follow-up/finding/rule-subject/rule-subject.ts'
+import {tortCaseInvariant} from './follow-up/tort/tort.invariants.ts'
 import {loadTortAccessLists, tortAccessListener} from './follow-up/tort/tort.ties.ts'
 import {buildFindingsImport} from './from-paper/finding-import.actions.ts'
 import {buildPlanItemsImport} from './from-paper/plan-import.actions.ts'
@@ -129,7 +132,12 @@ export const audit: Module = {
   },
   disposables: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
   offers: {Finding: findingAgendaProposals},
-  listeners: [tortAccessListener, dueDateListener],
+  proposedTexts: {hears: ['Ledger'], read: async () => [ledgerFindingTexts]},
+  listeners: (deps) => [
+    tortAccessListener,
+    dueDateListener,
+    {hears: ['Ledger', 'Finding'], listen: (tx, events) => refreshLedgerFindings(tx, deps, events)},
+  ],
   jobs: {
     'audit.renew-keys': rebuildAuditSortKeys,
     [ledgerImportJobName]: importLedgerFile,
@@ -139,6 +147,7 @@ export const audit: Module = {
     [exportHitsJob]: createExportJob(loadHitsSheet),
     [exportFindingsJob]: createExportJob(findingsSheet),
   },
+  invariants: [findingInvariant, tortCaseInvariant],
   ruleSubjects: [
     auditorSubjectWithDeadlines,
     auditUnitRuleSubject,

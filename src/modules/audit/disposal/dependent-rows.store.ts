@@ -59,6 +59,7 @@ export const engagementDependentTables: readonly DependentTable[] = [
   findingChild('resultFinding', {words: []}),
   findingChild('findingResponse', {subjects: [responseFilesSubject]}),
   findingChild('followUp', {subjects: [progressReportFilesSubject, verificationFilesSubject]}),
+  findingChild('findingReceipt'),
   findingChild('sourceReply', {subjects: [externalReplyFileSubject]}),
   findingChild('ledgerFinding', {words: []}),
   findingChild('tortCase', {subjects: ['TortCase']}),

@@ -65,6 +65,10 @@ const lastActivityDates = [
   sql<Day | null>`(select max(finding.closed_on) from finding where ${findingBelongsToEngagement})`.as('findingsOn'),
   sql<Day | null>`(select max(on_day) from finding join follow_up on follow_up.finding_id = finding.id
     where ${findingBelongsToEngagement})`.as('followedOn'),
+  sql<Day | null>`(select max(finding_receipt.received_on) from finding
+    join finding_receipt on finding_receipt.finding_id = finding.id where ${findingBelongsToEngagement})`.as(
+    'repaidOn',
+  ),
   sql<Day | null>`(select max(tort_case.closed_on) ${fromEngagementTortCases})`.as('tortsOn'),
   sql<Day | null>`(select max(sent_on) from distribution where engagement_id = engagement.id)`.as('sentOn'),
 ] as const
@@ -100,7 +104,15 @@ async function endedEngagements(
     underWay.some((other) => other.unitId === row.unitId && coolingOffWindow(other, null, until).since <= endedOn)
   return rows
     .flatMap((row) => {
-      const days = [row.closedOn, row.cancelledOn, row.findingsOn, row.followedOn, row.tortsOn, row.sentOn]
+      const days = [
+        row.closedOn,
+        row.cancelledOn,
+        row.findingsOn,
+        row.followedOn,
+        row.repaidOn,
+        row.tortsOn,
+        row.sentOn,
+      ]
       const endedOn = days.reduce<Day>((last, day) => (day !== null && day > last ? day : last), '')
       return endedOn > until || bearsOnIndependence(row, endedOn)
         ? []

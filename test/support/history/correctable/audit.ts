@@ -92,6 +92,7 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
     `${finding}/editions/amendment`,
   ],
   finding_response: ['/audits/findings/:id/response', `${finding}/reply`, '/signatures/:id/withdrawal'],
+  finding_receipt: [`${finding}/receipts/:receipt`, `${finding}/receipts/:receipt/withdrawal`],
   // An agency corrects a progress report by sending a new report, which replaces it.
   follow_up: [
     `${finding}/follow-ups/:step/mistake`,

@@ -21,7 +21,7 @@ export async function setUpAuditedAgency(
   const issued = async (more: Record<string, string | string[]> = {}): Promise<string> => {
     const address = await office.add(more)
     const row = await engagement()
-    await transact(deps, chief.caller, (tx) => issueFindings(tx, row, '2027-01-10'))
+    await transact(deps, chief.caller, (tx) => issueFindings(tx, deps, row, '2027-01-10'))
     await bring({state: 'response', draftIssuedOn: '2027-01-10', responseDueOn: '2027-02-10'})
     return address.split('/').at(-1) ?? ''
   }

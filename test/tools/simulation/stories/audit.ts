@@ -152,7 +152,8 @@ async function repay(office: SimulatedOffice, {agency}: Audit, {id, baht}: Findi
   if (office.worksOnPaper) await office.recordPaper('auditor', `/audit/findings/${id}/progress-letter`, head, progress)
   else await office.fill(head, (await office.read(head, `/audits/findings/${id}`)).progress, progress)
   const outcome = returned === baht ? 'verified' : 'not-verified'
-  const fields = {outcome, onDay: office.typedToday, words: 'ตรวจใบนำส่งแล้ว', returned: String(returned)}
+  const earlier = baht - (office.model.debts.get(`/audit/findings/${id}`) ?? baht)
+  const fields = {outcome, onDay: office.typedToday, words: 'ตรวจใบนำส่งแล้ว', returned: String(returned - earlier)}
   await office.fill('auditor', `/audit/findings/${id}/verification`, fields, buildTextUpload(`ใบนำส่ง ${returned}.txt`))
   office.model.debts.set(`/audit/findings/${id}`, baht - returned)
 }

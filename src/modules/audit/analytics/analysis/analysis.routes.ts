@@ -205,7 +205,7 @@ function rankingRoutes(router: Routes, deps: Deps): void {
   button('findingOfRow', {
     postTo: `${rankingRoute}/findings`,
     fields: {line: field.integer(1, maxLedgerRows)},
-    run: (tx, {ledger}, {line}) => draftFindingFromRow(tx, ledger, line),
+    run: (tx, {ledger}, {line}) => draftFindingFromRow(tx, deps, ledger, line),
     redirect: findingPath,
     flash: 'analysis.said.finding',
     created: true,

@@ -1,6 +1,6 @@
 // Attaches ledger test results to working papers, and drafts findings based on them.
 
-import {type Tx, translator} from '#core'
+import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {parseFields} from '#web'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
@@ -18,6 +18,7 @@ import {
 } from '../../fieldwork/paper/working-paper.ts'
 import {addFinding} from '../../follow-up/finding/draft/draft.actions.ts'
 import {findingFields} from '../../follow-up/finding/finding.fields.ts'
+import {findings} from '../../follow-up/finding/finding.store.ts'
 import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {findTickSheet} from '../sampling/tick-sheet.ts'
@@ -27,6 +28,7 @@ import {lastExplanationRevision} from './explanation.store.ts'
 import {applyAuditorExplanations, applyExplanationsToResults} from './explanation.ts'
 import {draftLedgerFindingTexts} from './finding-text.ts'
 import {describeLedgerReconciliation, type LedgerWithResult, listNumberedHitsWithExplanations} from './hits.page.ts'
+import {saveLedgerFindingTexts} from './ledger-finding.texts.ts'
 import {
   insertLedgerFinding,
   ledgerResultsByIds,
@@ -183,7 +185,12 @@ export async function detachResultFromWorkingPaper(
  * @returns the finding's id
  * @throws Refusal as `lockEngagementForLedgerTests` and `addFinding` do; conflict if such a finding already exists
  */
-export async function draftFindingFromHit(tx: Tx, read: LedgerWithResult, hit: number | null): Promise<string> {
+export async function draftFindingFromHit(
+  tx: Tx,
+  deps: Deps,
+  read: LedgerWithResult,
+  hit: number | null,
+): Promise<string> {
   const {ledger, result} = read
   const engagement = await lockEngagementForLedgerTests(tx, ledger)
   const hits = listNumberedHitsWithExplanations(result).filter(({number}) => hit === null || number === hit)
@@ -194,6 +201,7 @@ export async function draftFindingFromHit(tx: Tx, read: LedgerWithResult, hit: n
   if (open.length === 0) throw conflict('hit.problem.explained')
   return draftFindingFromResults(
     tx,
+    deps,
     engagement,
     ledger,
     [result.id],
@@ -209,6 +217,7 @@ export async function draftFindingFromHit(tx: Tx, read: LedgerWithResult, hit: n
  */
 export async function draftFindingFromResults(
   tx: Tx,
+  deps: Deps,
   engagement: EngagementTable,
   ledger: LedgerTable,
   resultIds: readonly string[],
@@ -221,6 +230,8 @@ export async function draftFindingFromResults(
   if (loose.length > 0) cited.push(await attachResultsToWorkingPaper(tx, ledger, loose, null))
   const findingId = await draftFindingFromWorkingPapers(tx, engagement, texts, cited)
   await insertLedgerFinding(tx.db, {findingId, resultId: resultIds[0]!, ...origin})
+  const finding = await findings.locked(tx, findingId, null)
+  await saveLedgerFindingTexts(tx, deps, finding, finding)
   return findingId
 }
 

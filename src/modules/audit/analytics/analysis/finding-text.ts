@@ -1,11 +1,13 @@
 // Drafts a finding's text from ledger test hits. The table is tab-separated text, like a pasted table, so that the
 // auditor can edit it.
+
 import {type Reader, translator} from '#core'
 import {truncateAndMaskIds} from '#lib/tables'
 import {formatBahtWithSatang, ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
 import {isSampleKind, type LedgerAnalysisKind, ledgerTestGroups} from './analysis.ts'
 import {calculateQuestionedAmount, questionedAmountBasisByTest} from './at-issue.ts'
+import {describeLedgerHits} from './explanation.page.ts'
 import {
   type LedgerWithResult,
   limitHitsToRowCount,
@@ -14,6 +16,7 @@ import {
   loadLedgerRowsByLine,
   type NumberedLedgerHit,
 } from './hits.page.ts'
+import type {LedgerRowRanking} from './ranking.ts'
 import {
   describeAnalysis,
   describeResultCoverage,
@@ -34,14 +37,13 @@ const maxLength = 6000
 
 const inBaht = (label: string) => t('analysis.finding.inBaht', {label})
 
-export const toTabSeparatedText = (rows: readonly string[][]): string =>
-  rows.map((cells) => cells.join('\t')).join('\n')
+const toTabSeparatedText = (rows: readonly string[][]): string => rows.map((cells) => cells.join('\t')).join('\n')
 
 /**
  * Chooses the columns of a finding's table so that it fits A4: the row's identifier, its other values combined in one
  * cell, and its amount.
  */
-export function ledgerFindingColumns(ledger: LedgerTable, kinds: readonly LedgerAnalysisKind[]) {
+function ledgerFindingColumns(ledger: LedgerTable, kinds: readonly LedgerAnalysisKind[]) {
   const [place, ...columns] = listHitColumns(ledger, kinds, {lang: 'th', t})
   const project =
     ledger.kind === 'contracts' && ledgerDisplayColumns(ledger, 'th', t).find(({field}) => field === 'reference')
@@ -179,4 +181,31 @@ async function buildHitTable(
     return place === 0 || length <= maxLength ? {...hit, rows} : []
   })
   return {head, listed, sumRow}
+}
+
+/** Drafts the title and description of a finding about one ledger row, from all the tests that the row fails. */
+export async function draftRowFindingTexts(
+  db: Reader,
+  ledger: LedgerTable,
+  row: LedgerRowTable,
+  failures: ReturnType<LedgerRowRanking['failuresOf']>,
+) {
+  const kinds = failures.map(({result}) => result.kind)
+  const columns = ledgerFindingColumns(ledger, kinds)
+  const cells = columns.cellsOf(row)
+  const described = await describeLedgerHits(
+    db,
+    ledger,
+    failures.map(({result, hit}) => ({kind: result.kind, lines: [row.line], ...hit})),
+    {lang: 'th', t},
+  )
+  const items = failures.map(({result, hit}, at) => {
+    const how = `(${describeAnalysis(ledger, parseAnalysisQuery(result), t)} ${describeResultCoverage(ledger, result, t).text})`
+    return ['-', described[at]?.label, hit && formatHitNote(result.kind, hit, t), how].filter(Boolean).join(' ')
+  })
+  const opening = t('hit.ranking.opening', {title: ledger.title, row: cells[0]!, tests: kinds.length})
+  return {
+    title: `${kinds.map((kind) => formatAnalysisName(kind, t)).join(', ')} (${cells[0]})`.slice(0, 240),
+    conditionFound: [opening, toTabSeparatedText([columns.head, cells]), ...items].join('\n'),
+  }
 }

@@ -14,8 +14,14 @@ import {loadRowAmounts} from './row-amounts.ts'
  */
 export const isTestUsedInRowRanking = ({kind}: {kind: string}): boolean => kind !== 'gaps'
 
-export async function loadResultsForRowRanking(db: Reader, ledger: LedgerTable): Promise<ResultWithExplanations[]> {
-  const ids = latestTestResults(await listLedgerResults(db, ledger.id))
+/** With `beforeId`, only the tests that were run before the record with that ID was created count. */
+export async function loadResultsForRowRanking(
+  db: Reader,
+  ledger: LedgerTable,
+  beforeId?: string,
+): Promise<ResultWithExplanations[]> {
+  const all = await listLedgerResults(db, ledger.id)
+  const ids = latestTestResults(all.filter(({id}) => !beforeId || id < beforeId))
     .filter(isTestUsedInRowRanking)
     .map(({id}) => id)
   return applyExplanationsToResults(db, ledger, latestTestResults(await ledgerResultsByIds(db, ids)))
@@ -27,8 +33,8 @@ export type LedgerRowRanking = Awaited<ReturnType<typeof rankLedgerRows>>
  * Ranks a ledger's rows. `lines` is ordered by the number of failed tests and then by amount, both descending.
  * `counts[n]` is the number of rows that fail n tests.
  */
-export async function rankLedgerRows(db: Reader, ledger: LedgerTable) {
-  const results = await loadResultsForRowRanking(db, ledger)
+export async function rankLedgerRows(db: Reader, ledger: LedgerTable, beforeId?: string) {
+  const results = await loadResultsForRowRanking(db, ledger, beforeId)
   const scores = new Uint8Array((ledger.rowCount ?? 0) + 1)
   const tests: ReturnType<typeof addResultScores>[] = []
   for (const result of results.filter(({hitCount}) => hitCount)) {

@@ -112,7 +112,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     load: (ctx: Ctx) => loadCompletedResult(ctx, deps),
     fields: {hit: field.asRemovableField(field.integer(1, maxStoredAnalysisRows))},
     adapt: (_, {state}) => (state.body.hit === 'all' ? {hit: null} : {}),
-    run: (tx, data, {hit}) => draftFindingFromHit(tx, data, hit),
+    run: (tx, data, {hit}) => draftFindingFromHit(tx, deps, data, hit),
     redirect: findingPath,
     flash: 'analysis.said.finding',
     created: true,

@@ -89,6 +89,9 @@ export const listFindingsDraftedFromLedger = (db: Reader, ledgerId: string) =>
     .select('resultId')
     .execute()
 
+export const findLedgerFinding = (db: Reader, findingId: string) =>
+  db.selectFrom('ledgerFinding').selectAll().where('findingId', '=', findingId).executeTakeFirst()
+
 export const insertLedgerFinding = (db: Writer, row: LedgerFindingTable) =>
   db.insertInto('ledgerFinding').values(row).execute()
 

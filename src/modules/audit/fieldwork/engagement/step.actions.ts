@@ -268,7 +268,7 @@ export async function issueDraftReport(
   if (!responseDueOn) throw invalidField('responseDueOn', 'form.required')
   if (responseDueOn < onDay) throw invalidField('responseDueOn', 'engagement.problem.dueBeforeIssue')
   await advanceEngagement(tx, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
-  await issueFindings(tx, row, onDay)
+  await issueFindings(tx, deps, row, onDay)
   await recordLetterToAuditee(tx, row, 'draft-report', letter, onDay)
   const record = buildEngagementEventSubject(row)
   await archiveSignedDocument(tx, deps, draftReportLetter, {subjectId: id, record, on: onDay}, original)

@@ -1,9 +1,11 @@
 // Records and corrects the further letters of an audit, each of which goes to one agency.
+
 import type {Deps, Tx} from '#core'
 import {conflict, invalid, orNotFound, type Problem} from '#lib'
 import {archiveCorrectedLetter, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
+import {requireLedgerFindingsReviewed} from '../../analytics/analysis/ledger-finding.texts.ts'
 import {askAboutPastCompletionDates} from '../../follow-up/finding/draft/draft.actions.ts'
 import {findings} from '../../follow-up/finding/finding.store.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
@@ -87,6 +89,7 @@ export async function sendFurtherDraftLetter(
   assertDraftLetterCanBeSent(unsent)
   const answerDueOn = await requireResponseDueDate(tx, deps, unsent, input)
   const changes = {state: 'issued', issuedOn: input.onDay, answerDueOn, letterId: id, letterDueOn: answerDueOn} as const
+  await requireLedgerFindingsReviewed(tx, deps, unsent.findings, input.onDay)
   askAboutPastCompletionDates(tx, unsent.findings, input.onDay)
   for (const row of unsent.findings)
     await findings.change(tx, await findings.locked(tx, row.id, null), changes, 'issued')

@@ -6,7 +6,7 @@ import {calculateFindingBalance} from '../../follow-up/finding/balance.ts'
 import type {FindingRow} from '../../follow-up/finding/finding.store.ts'
 import {listEffectiveFollowUps} from '../../follow-up/finding/follow-up/follow-up.store.ts'
 import {
-  findLatestRepaymentAndDueDateEntries,
+  findLatestDueDateEntry,
   isFindingInFollowUp,
   isGovernorOrderEntry,
 } from '../../follow-up/finding/follow-up/follow-up.ts'
@@ -33,11 +33,10 @@ export async function calculateOrderEffectOnFinding(
   const steps = await listEffectiveFollowUps(db, finding.id)
   if (!isFindingInFollowUp(finding) || (own.length === 0 && steps.findLast(isGovernorOrderEntry)?.kind !== 'ordered'))
     return null
-  const setter = findLatestRepaymentAndDueDateEntries(steps).dueOn
+  const setter = findLatestDueDateEntry(steps)
   const earlier = steps.filter((step) => isGovernorOrderEntry(step) && step.newDueOn !== null)
   const unordered =
-    findLatestRepaymentAndDueDateEntries(steps.filter((step) => !isGovernorOrderEntry(step))).dueOn?.newDueOn ??
-    earlier[0]?.wasDueOn
+    findLatestDueDateEntry(steps.filter((step) => !isGovernorOrderEntry(step)))?.newDueOn ?? earlier[0]?.wasDueOn
   const days = own.flatMap((order) => effectiveOrderDueDate(order) ?? []).sort()
   const day = days.at(-1) ?? (setter && isGovernorOrderEntry(setter) ? unordered : null) ?? null
   // Ignore a due date that had already passed when the order was signed.

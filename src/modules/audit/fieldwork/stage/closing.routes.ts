@@ -15,6 +15,7 @@ import {findingPath} from '../../follow-up/finding/finding.ts'
 import {closeFinding, verifyFinding} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
 import {
   buildUnpaidClosureReasonWidget,
+  stepReceiptFields,
   unpaidClosureReasonField,
   verificationFields,
 } from '../../follow-up/finding/follow-up/follow-up.fields.ts'
@@ -55,7 +56,7 @@ const verdictFields = {
     neededWhen: 'stage.needed.verdict',
     rows: 3,
   }),
-  returned: verificationFields.returned,
+  ...stepReceiptFields,
   unreturnedReason: unpaidClosureReasonField,
   files: verificationFields.files,
 }
@@ -123,6 +124,7 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
       close: leads ? {} : null,
       ...flattenRowValues(findings, (finding) => ({
         returned: finding.toReturn === null ? null : {},
+        receiptOn: finding.toReturn === null ? null : {},
         unreturnedReason: buildUnpaidClosureReasonWidget(finding, {
           label: unpaidClosureReasonField.widget.label,
           number: finding.number,
@@ -160,11 +162,12 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-function validateVerdict({id, needsFile}: Finding, {outcome, words, returned, files}: Verdict) {
+function validateVerdict({id, needsFile}: Finding, {outcome, words, returned, receiptOn, files}: Verdict) {
   const at = (name: string, key: string) => [buildFieldError(rowField(name, id), key)]
   // If the user chose to decide on this finding later, nothing is saved for it. Report an error if they also entered
   // text, an amount or files, so that the input is not silently lost.
-  if (outcome === 'later') return words || returned || files.length > 0 ? at('outcome', 'stage.problem.noVerdict') : []
+  if (outcome === 'later')
+    return words || returned || receiptOn || files.length > 0 ? at('outcome', 'stage.problem.noVerdict') : []
   return [
     ...(words === null && !(outcome === 'verified' && files.length > 0) ? at('words', 'form.required') : []),
     ...(outcome === 'verified' && needsFile && files.length === 0 ? at('files', 'followUp.problem.noEvidence') : []),
@@ -198,14 +201,15 @@ async function sendAndClose(tx: Tx, deps: Deps, {engagement, findings, isSent}: 
 async function applyVerdict(
   tx: Tx,
   {id, version, verifiedOn}: Finding,
-  {outcome, words: typed, returned, unreturnedReason, files}: Verdict,
+  {outcome, words: typed, returned, receiptOn, unreturnedReason, files}: Verdict,
   onDay: Day,
 ) {
   if (outcome === 'later') return
   const words = typed ?? `ตามหลักฐานที่แนบ ${files.length} ไฟล์`
-  const addsNothing = outcome === 'verified' && verifiedOn !== null && returned === null && files.length === 0
+  const addsNothing =
+    outcome === 'verified' && verifiedOn !== null && returned === null && !receiptOn && files.length === 0
   if (addsNothing) return closeFinding(tx, id, {words, unreturnedReason, version})
-  await verifyFinding(tx, id, {outcome, words, returned, onDay, version}, files)
+  await verifyFinding(tx, id, {outcome, words, returned, receiptOn, onDay, version}, files)
   if (outcome === 'verified')
     await closeFinding(tx, id, {words, unreturnedReason, version: (await findingRecords.locked(tx, id, null)).version})
 }

@@ -2,7 +2,6 @@
 // calculation.
 
 import type {Translate} from '#core'
-import {invalidField} from '#lib'
 import {type Day, formatBaht} from '#thai'
 import type {FindingTable} from './tables.ts'
 
@@ -16,10 +15,6 @@ export type FindingRepayment = Pick<FindingTable, 'toReturn' | 'returned'> & {re
 export function calculateFindingBalance({toReturn, returned, recovered}: FindingRepayment) {
   const back = recovered ? (returned ?? 0) + Number(recovered) : returned
   return {returned: back, outstanding: toReturn === null ? null : Math.max(0, toReturn - (back ?? 0))}
-}
-
-export function assertRepaymentWithinDebt({toReturn}: FindingTable, returned: number | null): void {
-  if (toReturn !== null && (returned ?? 0) > toReturn) throw invalidField('returned', 'finding.problem.returnedMore')
 }
 
 /** Whether a closed finding still has money outstanding. Its later repayments are still recorded as follow-ups. */

@@ -2,7 +2,8 @@
 
 import type {Problem} from '#lib'
 import {field, type Input, type Option, type VersionedInput} from '#web'
-import {buildFieldError, optionalCheckboxValuesSchema, optionalText, requiredText} from '#web/fields'
+import {optionalCheckboxValuesSchema, optionalText, requiredText} from '#web/fields'
+import {listDraftAmountProblems} from './finding.invariants.ts'
 import {buildFieldsByName, findingAmountFieldNames, findingTextParts} from './finding.ts'
 
 export const findingTitleField = field.text(240, {label: 'finding.field.title'})
@@ -64,6 +65,4 @@ export type FindingInput = Omit<FindingValues, Part> & Partial<Pick<FindingValue
 
 /** Checks that the repaid amount does not exceed the amount to return. */
 export const validateFindingAmounts = ({toReturn, returned}: Partial<Input<typeof findingFields>>): Problem[] =>
-  returned != null && toReturn !== undefined && returned > (toReturn ?? 0)
-    ? [buildFieldError('returned', 'finding.problem.returnedMore')]
-    : []
+  returned === undefined || toReturn === undefined ? [] : listDraftAmountProblems({toReturn, returned})

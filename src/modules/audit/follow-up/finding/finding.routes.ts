@@ -4,6 +4,7 @@ import {showDocument, toDocumentView} from '#services/documents'
 import {listFileViews, listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {type Ctx, getPageViewerContext, idParam, loadRecordPanels, type Routes, show, translatorFor} from '#web'
+import {ledgerFindingTexts} from '../../analytics/analysis/ledger-finding.texts.ts'
 import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
 import {loadFindingHistoryBlocks} from './answer/answer.paper.ts'
 import {listFindingEditions} from './edition/edition.store.ts'
@@ -57,7 +58,9 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
     panels: await loadRecordPanels(deps, caller, {subject: 'Finding', id}, lang),
     history: await loadTimeline(deps, caller, 'Finding', id, lang),
   }
-  show(ctx, deps, 'audit/finding/show', findingPage(read, getPageViewerContext(ctx, deps)))
+  const page = findingPage(read, getPageViewerContext(ctx, deps))
+  const review = page.edit ? await ledgerFindingTexts.findFormToReview(deps, row) : null
+  show(ctx, deps, 'audit/finding/show', {...page, changedSource: review?.location ?? null})
 }
 
 async function showSheet(ctx: Ctx, deps: Deps): Promise<void> {

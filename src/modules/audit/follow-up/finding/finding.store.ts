@@ -160,10 +160,3 @@ export const buildFindingDebtColumns = (day: Day = '9999-12-31') =>
 export const sumTortPaymentsSql = (day: Day) => sql<number | null>`(select sum(tort_step.amount) from tort_case
   join tort_step on tort_step.case_id = tort_case.id where tort_case.finding_id = finding.id
   and tort_step.kind = 'payment' and tort_step.withdrawn_reason is null and tort_step.on_day <= ${day})`
-
-/**
- * An SQL expression for how much of a finding's damage had already been repaid before its first recorded repayment. It
- * is read from that follow-up step's `was_returned` column.
- */
-export const initialRepaidAmountSql = sql<number | null>`(select was_returned from follow_up
-  where follow_up.finding_id = finding.id and follow_up.returned is not null order by follow_up.id limit 1)`

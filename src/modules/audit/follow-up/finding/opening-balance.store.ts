@@ -1,11 +1,13 @@
 // Reads what an audit unit's periodic reports carry over: the open findings, and the money that is still owed.
+
 import type {Reader} from '#core'
 import {pluckIds} from '#lib'
 import {addDays, type Day} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import {calculateFindingBalance} from './balance.ts'
-import {buildFindingDebtColumns, initialRepaidAmountSql} from './finding.store.ts'
+import {buildFindingDebtColumns} from './finding.store.ts'
 import type {FindingsBalance, PeriodBalances, PreviouslyReportedBalance} from './opening-balance.ts'
+import {loadReceiptsByFinding} from './receipt/receipt.store.ts'
 import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from './rule-subject/rule-subject.store.ts'
 
 /**
@@ -23,7 +25,7 @@ export async function loadFindingsAsOfDate(db: Reader, unitId: string, asOf: Day
     .select(['finding.severity', 'finding.issuedOn', 'finding.closedOn', 'finding.closureVerified'])
     .select(['finding.damage', 'finding.wronglyPaid', 'finding.toReturn', 'finding.returned'])
     .select(['finding.id', 'finding.title', 'finding.source', 'finding.dueOn', 'finding.lastFollowedUpOn'])
-    .select([...buildFindingDebtColumns(asOf), initialRepaidAmountSql.as('atIssue')])
+    .select(buildFindingDebtColumns(asOf))
     .select(selectAgencyColumnsAsOf(asOf))
     .where('finding.unitId', '=', unitId)
     .where('finding.state', '<>', 'withdrawn')
@@ -31,6 +33,7 @@ export async function loadFindingsAsOfDate(db: Reader, unitId: string, asOf: Day
     .orderBy('finding.id')
     .execute()
   const histories = await loadFollowUpStepsByFinding(db, pluckIds(found))
+  const receipts = await loadReceiptsByFinding(db, pluckIds(found))
   return found.map(withAgencyName).map((row) => {
     const steps = histories.get(row.id) ?? []
     // The annual report is kept longer than the engagement's records, so it names the finding by number and quotes none
@@ -39,7 +42,7 @@ export async function loadFindingsAsOfDate(db: Reader, unitId: string, asOf: Day
       row.audit === null
         ? row.title
         : `ข้อตรวจพบที่ ${row.number} ${row.audit} (งานที่ ${row.auditNumber}/${row.fiscalYear})`
-    return {...row, title, ...findingSnapshotOnDate(row, steps, asOf)}
+    return {...row, title, ...findingSnapshotOnDate(row, steps, receipts.get(row.id) ?? [], asOf)}
   })
 }
 

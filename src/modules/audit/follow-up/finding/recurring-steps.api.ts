@@ -29,6 +29,8 @@ export const recurringStepOperations = [
       words: input.text(8000).describe('What was found.'),
       returned: input.money.nullish().describe('The total repaid so far, in baht, if money is owed.'),
     },
+    toForm: ({returned, ...body}) => ({...body, repaidTotal: returned}),
+    nameField: (field) => (field === 'repaidTotal' ? 'returned' : field),
   }),
   formOperation({
     ...recordsStep,

@@ -9,6 +9,7 @@ declare module '#core' {
     findingEdition: FindingEditionTable
     findingResponse: FindingResponseTable
     followUp: FollowUpTable
+    findingReceipt: FindingReceiptTable
     sourceReply: ExternalAuditorReplyTable
     engagementReport: EngagementReportTable
     reportOrder: ProposedAgencyOrderTable
@@ -23,6 +24,7 @@ export type FindingState = 'draft' | 'issued' | 'responded' | 'in-progress' | 'c
  * A finding of an engagement, or a registered finding of another body (`engagementId` is null). Amounts are in satang.
  * The agency sees the finding from `issuedOn`.
  * Follow-up columns:
+ * - `returned`: the amount repaid that the draft stated, plus all receipts.
  * - `percent`: the agency's latest progress figure, ignoring a completion that its head has not confirmed.
  * - `doneAwaitsHeadOn`: when the agency's contact reported a completion that its head has yet to confirm.
  * - `doneReportedOn`: when the agency reported completion.
@@ -166,8 +168,8 @@ export type FollowUpKind =
 
 /**
  * One step in the history of an issued finding. Rows are only appended: a mistaken step is withdrawn by a later row
- * that names it in `withdrawsId`. `wasDueOn` and `wasReturned` hold the values that the step replaced, and are null in
- * rows written by older versions of Mukda.
+ * that names it in `withdrawsId`. `wasDueOn` holds the value that the step replaced, and is null in rows written by older
+ * versions of Mukda. Only those versions wrote the running totals `returned` and `wasReturned`, which became receipts.
  */
 export type FollowUpTable = AuditRecordMetadataColumns & {
   id: string
@@ -191,6 +193,20 @@ export type FollowUpTable = AuditRecordMetadataColumns & {
   unreturnedReason: string | null
   accountId: string | null
   officialId: string | null
+}
+
+/**
+ * Money that an agency repaid on a finding, in satang. `followUpId` is the step with which it was entered. The amount is
+ * negative if it comes from a running total that was lower than the total before it.
+ */
+export type FindingReceiptTable = AuditRecordMetadataColumns & {
+  id: string
+  findingId: string
+  followUpId: string | null
+  receivedOn: string
+  amount: number
+  reference: string | null
+  version: number
 }
 
 /** A reply letter to the body that reported a finding. A reply recorded by mistake has a `withdrawnReason`. */

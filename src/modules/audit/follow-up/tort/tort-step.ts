@@ -3,7 +3,7 @@ import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import type {TortStepKind, TortStepTable} from './tables.ts'
-import {calculateTortAmounts, type TortStepSummary} from './tort.ts'
+import {tortCaseInvariant} from './tort.invariants.ts'
 
 export const tortOutcomes = ['liable', 'not-liable'] as const
 
@@ -25,70 +25,29 @@ export const tortFieldsByStepKind: Record<TortStepKind, Partial<Record<TortStepF
   closed: {letter: false, words: true},
 }
 
-/** The active (not withdrawn) steps before and after the step being validated. */
-type SurroundingSteps = {before: readonly TortStepSummary[]; later: readonly TortStepSummary[]; today: Day}
-
-export function splitTortStepsBeforeAndAfter(
-  taken: readonly TortStepSummary[],
-  step: TortStepSummary,
-  today: Day,
-): SurroundingSteps {
-  const at = taken.indexOf(step)
-  return {before: taken.slice(0, at), later: taken.slice(at + 1), today}
-}
-
 type TortStepValues = Partial<TortStepInput>
 
-export const validateTortStep = (kind: TortStepKind, input: TortStepValues, around: SurroundingSteps): Problem[] => [
-  ...validateStepDates(kind, input, around),
-  ...validateStepAmount(kind, input, around),
+const problemIf = (holds: unknown, field: string, key: string): Problem[] =>
+  holds ? [buildFieldError(field, `tort.problem.${key}`)] : []
+
+/** Validates that a ruling or opinion has an amount and persons only if it finds somebody liable. */
+export const validateTortOutcome = ({outcome, amount, persons}: TortStepValues): Problem[] => [
+  ...problemIf(outcome === 'liable' && amount === null, 'amount', 'amountNeeded'),
+  ...problemIf(outcome === 'liable' && persons === null, 'persons', 'personsNeeded'),
+  ...problemIf(outcome === 'not-liable' && amount, 'amount', 'nobodyLiable'),
 ]
 
-const problemIf = (holds: unknown, field: string, key: string, values?: Record<string, string | number>): Problem[] =>
-  holds ? [buildFieldError(field, `tort.problem.${key}`, values)] : []
-
-/**
- * Validates a step's dates. Steps must be in date order, except that a payment may fall anywhere between the damage
- * report and the closing of the case.
- */
-function validateStepDates(
-  kind: TortStepKind,
-  {onDay, occurredOn, nextDueOn}: TortStepValues,
-  {before, later, today}: SurroundingSteps,
+/** Lists the errors in a new step, or in the correction of the step with that `id`. `steps` are the case's active steps. */
+export function validateTortStep(
+  {id = '', kind}: {id?: string; kind: TortStepKind},
+  input: TortStepValues,
+  steps: readonly TortStepTable[],
+  today: Day,
 ): Problem[] {
-  if (onDay === undefined) return []
-  const bound = ({kind: other}: TortStepSummary) =>
-    [kind, other].some((each) => each === 'reported' || each === 'closed') || ![kind, other].includes('payment')
-  const days = (steps: readonly TortStepSummary[]) =>
-    steps
-      .filter(bound)
-      .map((step) => step.onDay)
-      .sort()
-  const earliest = days(before).at(-1) ?? onDay
-  const latest = days(later).at(0) ?? onDay
-  return [
-    ...(onDay > today ? [buildFieldError('onDay', 'audit.problem.notYet')] : []),
-    ...problemIf(onDay < earliest, 'onDay', 'beforeStep', {day: earliest}),
-    ...problemIf(onDay > latest, 'onDay', 'afterStep', {day: latest}),
-    ...problemIf(occurredOn && occurredOn > onDay, 'occurredOn', 'occurredLater'),
-    ...problemIf(nextDueOn && nextDueOn < onDay, 'nextDueOn', 'dueEarlier'),
-  ]
-}
-
-function validateStepAmount(
-  kind: TortStepKind,
-  {outcome, amount, persons}: TortStepValues,
-  {before, later}: SurroundingSteps,
-): Problem[] {
-  // A later ruling can change the amount owed. A payment is therefore checked against the greater of the amount owed
-  // when it was made and the amount owed now, less what has already been paid.
-  const then = calculateTortAmounts({damage: null}, before)
-  const now = calculateTortAmounts({damage: null}, [...before, ...later])
-  const maxPayment = Math.max(0, Math.max(then.amount, now.amount) - now.recovered)
-  return [
-    ...problemIf(kind === 'payment' && amount && amount > maxPayment, 'amount', 'paidMore', {amount: maxPayment}),
-    ...problemIf(outcome === 'liable' && amount === null, 'amount', 'amountNeeded'),
-    ...problemIf(outcome === 'liable' && persons === null, 'persons', 'personsNeeded'),
-    ...problemIf(outcome === 'not-liable' && amount, 'amount', 'nobodyLiable'),
-  ]
+  const stored = steps.find((each) => each.id === id)
+  const {onDay = stored?.onDay ?? today, amount = stored?.amount ?? null, outcome = null} = input
+  const {occurredOn = null, nextDueOn = null} = input.onDay ? input : {}
+  const step = {id, kind, onDay, amount, outcome, occurredOn, nextDueOn}
+  const changed = stored ? steps.map((each) => (each === stored ? step : each)) : [...steps, step]
+  return [...tortCaseInvariant.listProblems(today, {steps: changed}, {steps}), ...validateTortOutcome(input)]
 }

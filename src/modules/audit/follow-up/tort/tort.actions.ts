@@ -12,7 +12,7 @@ import type {FindingTable} from '../finding/tables.ts'
 import type {TortCaseTable, TortStepKind, TortStepTable} from './tables.ts'
 import {findTortCaseByFinding, listTortSteps, tortCases, tortStepFileSubject, tortSteps} from './tort.store.ts'
 import {activeTortSteps, hasDamage, listAllowedTortSteps, nextTortStage} from './tort.ts'
-import {splitTortStepsBeforeAndAfter, type TortStepInput, validateTortStep} from './tort-step.ts'
+import {type TortStepInput, validateTortOutcome} from './tort-step.ts'
 
 type WithReason = {reason: string; version: number}
 type LockedTort = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortStepTable[]}
@@ -93,7 +93,7 @@ export async function recordTortStep(
   if (!listAllowedTortSteps(finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
   const early = kind === 'closed' && nextTortStage(finding, taken) !== 'closing'
   if (early && !can(tx.ability, 'settle', 'TortCase', finding)) throw forbidden('tort.problem.endsEarly')
-  const problems = validateTortStep(kind, input, {before: taken, later: [], today: tx.today})
+  const problems = validateTortOutcome(input)
   if (problems.length > 0) throw invalid(problems)
   const row = existing ?? (await openTortCase(tx, finding))
   const {id, payload} = await tortSteps.insert(tx, {caseId: row.id, kind, ...input})
@@ -118,7 +118,7 @@ export async function correctTortStep(
   const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
   const step = taken.find(({id}) => id === stepId)
   if (!row || !step) throw notFound()
-  const problems = validateTortStep(step.kind, input, splitTortStepsBeforeAndAfter(taken, step, tx.today))
+  const problems = validateTortOutcome(input)
   if (problems.length > 0) throw invalid(problems)
   if (row.closedOn !== null && step.kind !== 'closed' && input.amount !== step.amount)
     throw invalidField('amount', 'tort.problem.closedAmount')

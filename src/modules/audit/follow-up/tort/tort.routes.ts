@@ -35,13 +35,7 @@ import {
   tortStepKinds,
   tortsPath,
 } from './tort.ts'
-import {
-  splitTortStepsBeforeAndAfter,
-  type TortStepField,
-  tortFieldsByStepKind,
-  tortOutcomes,
-  validateTortStep,
-} from './tort-step.ts'
+import {type TortStepField, tortFieldsByStepKind, tortOutcomes, validateTortStep} from './tort-step.ts'
 
 /**
  * Builds the form fields for one type of tort step. A field that the type does not use is null, and so is its submitted
@@ -175,7 +169,7 @@ export function tortRoutes(router: Routes, deps: Deps): void {
       // and validation errors would only hide it.
       if (isStale(tort, ctx)) return []
       requireAllowedStep(ctx, tort, tort.kind)
-      return validateTortStep(tort.kind, input, {before: tort.taken, later: [], today: deps.clock.today()})
+      return validateTortStep({kind: tort.kind}, input, tort.taken, deps.clock.today())
     },
     run: (tx, {finding, kind}, {files: uploads, ...input}, {version}) =>
       recordTortStep(tx, finding.id, kind, {...input, version}, {uploads, keys: deps.keys}),
@@ -203,13 +197,7 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     lead: ({step}, t) => ({what: t(`tort.kind.${step.kind}`)}),
     page: (_, t) => ({verb: t('tort.form.submit')}),
     check: (input, tort, ctx) =>
-      isStale(tort, ctx)
-        ? []
-        : validateTortStep(
-            tort.step.kind,
-            input,
-            splitTortStepsBeforeAndAfter(activeTortSteps(tort.steps), tort.step, deps.clock.today()),
-          ),
+      isStale(tort, ctx) ? [] : validateTortStep(tort.step, input, activeTortSteps(tort.steps), deps.clock.today()),
     run: (tx, {finding, step}, {files: uploads, ...input}, {version}) =>
       correctTortStep(tx, finding.id, step.id, {...input, version}, {uploads, keys: deps.keys}),
     flash: 'tort.said.corrected',

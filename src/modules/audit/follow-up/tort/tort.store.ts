@@ -115,6 +115,18 @@ export const findTortCaseByFinding = (
 export const listTortSteps = (db: Reader, caseId: string): Promise<TortStepTable[]> =>
   db.selectFrom('tortStep').selectAll().where('caseId', '=', caseId).orderBy('id').execute()
 
+/** Loads the steps of each case that are not withdrawn, without their confidential columns. */
+export async function loadActiveStepsOfCases(db: Reader, ids: string[]) {
+  const rows = await db
+    .selectFrom('tortStep')
+    .select(['id', 'caseId', 'kind', 'onDay', 'outcome', 'amount', 'occurredOn', 'nextDueOn'])
+    .where('caseId', 'in', ids)
+    .where('withdrawnReason', 'is', null)
+    .orderBy('id')
+    .execute()
+  return [...Map.groupBy(rows, ({caseId}) => caseId)].map(([id, steps]) => ({id, steps}))
+}
+
 export async function loadTortTimeLimits(db: Reader, day: Day): Promise<TortTimeLimits> {
   const keyOf = (name: keyof TortTimeLimits) => `audit.tort.${name}` as const
   const setting = await readSettings(db, tortTimeLimitNames.map(keyOf), day)

@@ -1,7 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
+import {transact} from '#core'
+import {issueFindings} from '#modules/audit/follow-up/finding/draft/draft.actions.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
 import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
+import {resubmitForm} from '../../../../support/modules/audit/audit-corrections.ts'
 import {postAndAssertAccepted} from '../../../../support/modules/audit/audit-plans.ts'
 import type {TestLedgerRow} from '../../../../support/modules/audit/ledgers.ts'
 
@@ -75,3 +78,78 @@ onceOf(test)(
     t.regex(text, /68110000001\s*2 มี.ค. 2569 \/ [^/]*ริมโขง[^/]*\/ จ้างก่อสร้าง[^/]*\/ กองช่าง\s*600,000/)
   },
 )
+
+const otherParts = {criteria: 'ก', cause: 'ข', effect: 'ค', recommendation: 'ง', owner: 'จ', dueOn: '31/3/2570'}
+
+/** Drafts a finding from two contracts that exceed their reference prices by 30,000 and 12,000 baht. */
+async function setUpDraft(t: ExecutionContext) {
+  const office = await setUpEngagementWithLedger(t, 'contracts', [
+    contract(1, 130_000_00, 100_000_00),
+    contract(2, 112_000_00, 100_000_00),
+  ])
+  const {deps, chief, auditor, run, read} = office
+  const result = await run('aboveReference')
+  const finding = await postAndAssertAccepted(t, auditor, `${result}/findings`, {hit: 'all'})
+  return {
+    ...office,
+    result,
+    finding,
+    readAmount: async (path = finding) =>
+      /ส่วนที่สูงกว่าราคากลางรวม (\S+)/.exec(await fetchPageText(auditor, `${path}/print`))?.[1],
+    async explainFirst() {
+      const {href} = (await read(auditor, result)).hits[0].explain
+      const hits = (await read(auditor, href)).form.fields.hits.options[0].value
+      await postAndAssertAccepted(t, auditor, href, {reason: 'อนุมัติแล้ว', hits})
+    },
+    async issue() {
+      const engagement = await deps.db.selectFrom('engagement').selectAll().executeTakeFirstOrThrow()
+      return transact(deps, chief.caller, (tx) => issueFindings(tx, deps, engagement, tx.today))
+    },
+    async edit(changes: Record<string, string>, status = 303) {
+      await resubmitForm(t, auditor, `${finding}/edit`, changes, status)
+    },
+  }
+}
+
+test('a draft finding follows the explanations of its flagged items, also after its form was saved', async (t) => {
+  const {auditor, result, finding, readAmount, explainFirst, edit} = await setUpDraft(t)
+  t.is(await readAmount(), '42,000')
+  await edit({cause: 'ไม่ได้สอบราคา'})
+  await explainFirst()
+  t.is(await readAmount(), '12,000')
+  await explainFirst()
+  t.regex(await fetchPageText(auditor, finding), /ได้รับคำอธิบายครบทุกรายการแล้ว/)
+  const [revocation = ''] = /(?<=href=")[^"]*\/revocation/.exec((await auditor.client.get(result)).text) ?? []
+  await resubmitForm(t, auditor, revocation)
+  t.is(await readAmount(), '30,000')
+})
+
+test('an edited draft finding keeps its text after an explanation, and its page and form show the difference', async (t) => {
+  const {auditor, read, finding, readAmount, explainFirst, edit, issue} = await setUpDraft(t)
+  const {value} = (await read(auditor, `${finding}/edit`)).form.fields.conditionFound
+  await edit({...otherParts, conditionFound: `${value}\nสอบถามเจ้าหน้าที่แล้ว`})
+  t.falsy((await read(auditor, finding)).changedSource)
+  await explainFirst()
+  t.is(await readAmount(), '42,000')
+  t.is((await read(auditor, finding)).changedSource, `${finding}/edit`)
+  t.regex(await fetchPageText(auditor, `${finding}/edit`), /ส่วนที่สูงกว่าราคากลางรวม 12,000/)
+  const {basis} = (await read(auditor, `${finding}/edit`)).form.fields.conditionFound.proposal
+  await t.throwsAsync(issue(), {message: /proposedText.reviewFirst/})
+  await edit({'basis:conditionFound': basis, 'difference:conditionFound': 'apply'})
+  t.is(await readAmount(), '12,000')
+  t.regex(await fetchPageText(auditor, finding), /สอบถามเจ้าหน้าที่แล้ว/)
+  t.is(await issue(), 1)
+  const hasTask = async () => (await auditor.client.get('/')).text.includes('/changed-sources/audit.ledger-finding/')
+  t.false(await hasTask())
+  await explainFirst()
+  t.deepEqual([await readAmount(), await hasTask()], ['12,000', true], 'an issued finding stays, and gets a task')
+})
+
+test('a finding drafted from a ranked row follows the explanations of that row', async (t) => {
+  const {auditor, result, explainFirst} = await setUpDraft(t)
+  const ranked = await postAndAssertAccepted(t, auditor, result.replace(/results.*/, 'ranking/findings'), {line: '1'})
+  const isExplained = async () => (await fetchPageText(auditor, ranked)).includes('ได้รับคำอธิบายครบทุกรายการแล้ว')
+  t.false(await isExplained())
+  await explainFirst()
+  t.true(await isExplained())
+})

@@ -122,7 +122,7 @@ test('closing a finding with money outstanding requires a reason, and the debt s
   const repay = (returned: string, onDay: string, status = 303) =>
     resubmitForm(t, chief, `${second}/follow-ups`, {words: 'ใบเสร็จ', returned, onDay}, status)
   await repay('60,501', '14/1/2570', 422)
-  await repay('12,000', '14/1/2570')
+  await repay('7,000', '14/1/2570')
   await repay('5,000', '10/1/2570')
   const verify = `${second}/verification`
   const verdict = {
@@ -146,7 +146,7 @@ test('closing a finding with money outstanding requires a reason, and the debt s
   await submitTortStep(t, chief, second, 'reported', {onDay: '1/10/2570', amount: '60,500', occurredOn: '1/10/2569'})
   await submitTortStep(t, chief, second, 'payment', {onDay: '5/10/2570', amount: '40,000'})
   t.regex(await pageText(chief.client, later), /ผ่อนชำระ 8,500/)
-  await repay('20,500', '10/10/2570')
+  await repay('8,500', '10/10/2570')
   t.notRegex(await pageText(chief.client, later), /เบิกซ้ำ \S+ ยุติการติดตาม/)
   await resubmitForm(t, chief, `${second}/reopening`, {words: 'เกิดซ้ำ'})
   t.like(

@@ -237,3 +237,26 @@ test('the audit unit’s program records a progress letter with its scan, and ge
   const saved = await send({words, answers: JSON.stringify(answerAll(asked))})
   t.like(saved.json(), {percentDone: 100, doneReportedOn: '2027-01-15', steps: {length: 1}})
 })
+
+test('a program states the running total repaid, and the difference becomes a receipt', async (t) => {
+  const {deps, programs, register} = await openOffice(t)
+  const path = `${findings}/${await register({toReturn: '1,000'})}`
+  const send = (onDay: string, returned: number) =>
+    programs.unit.post(`${path}/follow-ups`, {onDay, words: 'ใบเสร็จ', returned})
+  for (const [onDay, total] of [
+    ['2027-01-05', 300],
+    ['2027-01-12', 800],
+    ['2027-01-08', 400],
+    ['2027-01-13', 750],
+  ] as const)
+    t.is((await send(onDay, total)).status, 201)
+  const receipts = await deps.db.selectFrom('findingReceipt').select('amount').orderBy('receivedOn').execute()
+  t.deepEqual(
+    receipts.map(({amount}) => amount / 100),
+    [300, 100, 400, -50],
+  )
+  const refused = await send('2027-01-14', 1001)
+  t.is(refused.status, 422)
+  t.regex(JSON.stringify(refused.json()), /"returned"/)
+  t.like((await programs.unit.get(path)).json(), {returned: 750, outstanding: 250})
+})

@@ -24,7 +24,9 @@ test('a draft finding may be incomplete and lists its missing parts; an issued f
   )
   t.is((await readPageJson(auditor, part)).missing, 'สาเหตุ, ผู้รับผิดชอบ, กำหนดแล้วเสร็จ')
   t.like(await rowOf(whole), {wronglyPaid: 1_250_050, toReturn: 1_250_050, returned: null, state: 'draft'})
-  const issued = await transact(deps, chief.caller, async (tx) => issueFindings(tx, await engagement(), '2027-01-14'))
+  const issued = await transact(deps, chief.caller, async (tx) =>
+    issueFindings(tx, deps, await engagement(), '2027-01-14'),
+  )
   t.is(issued, 1, 'only what is complete')
   t.like(await rowOf(whole), {state: 'issued', issuedOn: '2027-01-14'})
   t.is((await rowOf(part)).state, 'draft')
@@ -207,7 +209,7 @@ test('the auditors’ pages, lists and events of a finding are hidden from other
       t.notRegex((await client.get('/trail')).text, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, `${when} trail`)
   }
   await tried('before')
-  await transact(deps, chief.caller, async (tx) => issueFindings(tx, await engagement(), '2027-01-15'))
+  await transact(deps, chief.caller, async (tx) => issueFindings(tx, deps, await engagement(), '2027-01-15'))
   await tried('after')
   for (const place of places.slice(0, 3)) t.is((await governor.client.get(place)).status, 200, place)
   t.is((await governor.client.get(`${made}/edit`)).status, 403)

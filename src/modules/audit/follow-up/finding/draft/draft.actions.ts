@@ -1,9 +1,10 @@
-import {assertVersionUnchanged, type ReasonOnlyInput, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, notFound, orNotFound, type Problem} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {listAuditableAgencies} from '../../../agencies.ts'
+import {requireLedgerFindingsReviewed} from '../../../analytics/analysis/ledger-finding.texts.ts'
 import {lockOpenEngagement} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../../../fieldwork/engagement/engagement.ts'
@@ -18,6 +19,7 @@ import {findInspectableFinding, findings, lockEngagementFindings, nextFindingNum
 import {acceptsDraftFindings, missingFindingParts} from '../finding.ts'
 import {listCitableWorkingPapers, listCitedPaperIds, setCitedWorkingPapers} from '../finding-reference.store.ts'
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
+import {listFindingReceipts} from '../receipt/receipt.store.ts'
 import {validateEarlierFindingReference} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
 import {renumberDraftFindings} from './numbering.actions.ts'
@@ -129,6 +131,7 @@ export const draftFindingWithdrawal = findings.withdrawal({
  */
 export async function issueFindings(
   tx: Tx,
+  deps: Deps,
   {id, unitId, agencyId}: Pick<EngagementTable, 'id' | 'unitId' | 'agencyId'>,
   day: Day,
 ): Promise<number> {
@@ -136,6 +139,7 @@ export async function issueFindings(
   const drafts = (await withAddressees(tx.db, {agencyId}, await lockEngagementFindings(tx.db, id, 'draft'))).filter(
     (each) => each.addresseeId === agencyId && missingFindingParts(each).length === 0,
   )
+  await requireLedgerFindingsReviewed(tx, deps, drafts, day)
   askAboutPastCompletionDates(tx, drafts, day)
   for (const row of drafts) {
     await findings.change(tx, row, {state: 'issued', issuedOn: day}, 'issued')
@@ -230,7 +234,7 @@ async function paperNames(
 /**
  * Turns issued findings back into drafts. Drafts can be edited freely, so this is refused once another record refers to
  * a finding's text.
- * @throws Refusal conflict: a finding has a response, a follow-up or an amendment
+ * @throws Refusal conflict: a finding has a response, a follow-up, a receipt or an amendment
  */
 export async function revertFindingsToDraft(tx: Tx, rows: readonly FindingTable[], reason: string): Promise<void> {
   for (const {id, issuedOn} of rows) {
@@ -238,7 +242,8 @@ export async function revertFindingsToDraft(tx: Tx, rows: readonly FindingTable[
     const row = await findings.locked(tx, id, null)
     const editions = (await listFindingEditions(tx.db, id)).filter(({state}) => state !== 'dropped')
     const later = [...editions, ...(await listFindingResponses(tx.db, id)), ...(await listFindingFollowUps(tx.db, id))]
-    if (later.length > 0) throw conflict('auditCorrection.problem.draftAnswered')
+    if (later.length > 0 || (await listFindingReceipts(tx.db, id)).length > 0)
+      throw conflict('auditCorrection.problem.draftAnswered')
     await findings.change(
       tx,
       row,

@@ -7,6 +7,7 @@ import {
   maxBreachesPerFinding,
 } from '#modules/compliance'
 import {listRoutes} from '#services/lists'
+import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
 import {formatDay} from '#thai'
 import {
   buildCheckboxListPage,
@@ -28,10 +29,11 @@ import {
   withQuery,
 } from '#web'
 import {agencyOptions, listAuditableAgencies} from '../../../agencies.ts'
+import {ledgerFindingTexts, saveLedgerFindingTexts} from '../../../analytics/analysis/ledger-finding.texts.ts'
 import {engagements, findVisibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting} from '../../../fieldwork/engagement/engagement.ts'
 import {loadInspectableEngagement} from '../../../fieldwork/team/finding-access.ts'
-import type {EngagementTable} from '../../../tables.ts'
+import type {EngagementTable, FindingTable} from '../../../tables.ts'
 import {loadFindingCategories} from '../category/category.store.ts'
 import {
   buildOfficeDefinedOptions,
@@ -219,6 +221,7 @@ export function findingDraftRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireDraft,
     ...findingForm,
     widgets: (row, _, ctx) => loadFormWidgets(ctx, deps, row),
+    proposes: createFormProposals<FindingTable, FindingRow>(deps, ledgerFindingTexts),
     merges: true,
     values: async (row) => ({...row, papers: await listCitedPaperIds(deps.db, row.engagementId ?? '', row.id)}),
     version: (row) => row.version,
@@ -226,7 +229,10 @@ export function findingDraftRoutes(router: Routes, deps: Deps): void {
       const engagement = orNotFound(await findVisibleEngagement(deps.db, ctx.state.caller.ability, engagementId ?? ''))
       return leadAndCrumbs(engagement, t)
     },
-    run: (tx, {id}, input, {version}) => changeFinding(tx, id, {...input, version}),
+    async run(tx, row, input, {version, ctx}) {
+      const texts = await saveLedgerFindingTexts(tx, deps, row, input, readProposalAnswers(ctx))
+      await changeFinding(tx, row.id, {...input, ...texts, version})
+    },
     flash: 'finding.said.changed',
   })
   form('withdrawal', {

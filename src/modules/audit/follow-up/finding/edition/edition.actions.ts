@@ -16,6 +16,7 @@ import {requireTeamMember} from '../../../fieldwork/team/team.ts'
 import {assertAuditorIndependent} from '../../../fieldwork/team/unimpaired.ts'
 import type {EngagementTable} from '../../../tables.ts'
 import {findingVersionNumber, isResponseConfirmed} from '../answer/answer.ts'
+import {listFindingProblems} from '../finding.invariants.ts'
 import {findingById, findings, listEngagementFindings} from '../finding.store.ts'
 import {buildFindingEventSubject} from '../finding-authorship.ts'
 import {saveFollowUp} from '../follow-up/follow-up.actions.ts'
@@ -94,9 +95,10 @@ export async function proposeFindingAmendment(tx: Tx, id: string, input: Finding
     ...(Object.keys(changes).length === 0 ? [buildFieldError('reason', 'edition.problem.unchanged')] : []),
     ...(known.includes(wording.severity) ? [] : [buildFieldError('severity', 'form.choiceUnknown')]),
     ...(await validateEarlierFindingReference(tx, finding, wording.repeatOf)),
-    ...('toReturn' in changes && (finding.returned ?? 0) > (wording.toReturn ?? 0)
-      ? [buildFieldError('toReturn', 'finding.problem.returnedMore')]
-      : []),
+    ...(await listFindingProblems(tx, id, () => ({toReturn: wording.toReturn}))).map((it) => ({
+      ...it,
+      field: 'toReturn',
+    })),
   ]
   if (problems.length > 0) throw invalid(problems)
   return addEdition(tx, finding, {kind: 'amendment', reason, answerDays}, changes)

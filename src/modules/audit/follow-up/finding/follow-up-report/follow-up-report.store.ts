@@ -2,10 +2,12 @@ import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../../agency.store.ts'
-import {buildFindingDebtColumns, initialRepaidAmountSql, sumTortPaymentsSql} from '../finding.store.ts'
+import {buildFindingDebtColumns, sumTortPaymentsSql} from '../finding.store.ts'
 import {followUpNotWithdrawnCondition} from '../follow-up/follow-up.store.ts'
 import {followUpChangesDueDate, openFindingStates} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
+import {loadReceiptsByFinding} from '../receipt/receipt.store.ts'
+import {calculateRepaidAsOf} from '../receipt/receipt.ts'
 import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from '../rule-subject/rule-subject.store.ts'
 import type {FindingState} from '../tables.ts'
 
@@ -47,11 +49,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
       ),
     )
     .select(['latest.words as lastWords', 'latest.kind as lastKind', 'latest.onDay as lastOn'])
-    .select([
-      ...buildFindingDebtColumns(day),
-      sumTortPaymentsSql(dayBeforePeriod).as('recoveredBefore'),
-      initialRepaidAmountSql.as('atIssue'),
-    ])
+    .select([...buildFindingDebtColumns(day), sumTortPaymentsSql(dayBeforePeriod).as('recoveredBefore')])
     .where('finding.issuedOn', 'is not', null)
     .where('finding.state', '<>', 'withdrawn')
   if ('engagementId' in of) query = query.where('finding.engagementId', '=', of.engagementId)
@@ -70,6 +68,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
   const rows = await query.orderBy('unitName').orderBy('finding.issuedOn').orderBy('finding.id').execute()
   const ids = rows.map(({id}) => id)
   const histories = await loadFollowUpStepsByFinding(db, ids)
+  const receiptsByFinding = await loadReceiptsByFinding(db, ids)
   const ofOthers = rows.flatMap(({id, engagementId}) => (engagementId === null ? id : []))
   const laterReplies = (await listRepliesToExternalAuditor(db, ofOthers)).filter(
     (it) => it.sentOn > day && it.withdrawnReason === null,
@@ -77,8 +76,9 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
   return rows.map(withAgencyName).map((row) => {
     const steps = histories.get(row.id) ?? []
     const past = steps.filter(({onDay}) => onDay <= day)
-    const then = findingSnapshotOnDate(row, steps, day)
-    const backBefore = Number(findingSnapshotOnDate(row, steps, dayBeforePeriod).returned) + Number(row.recoveredBefore)
+    const receipts = receiptsByFinding.get(row.id) ?? []
+    const then = findingSnapshotOnDate(row, steps, receipts, day)
+    const backBefore = calculateRepaidAsOf(row, receipts, dayBeforePeriod) + Number(row.recoveredBefore)
     const isCurrent = past.length === steps.length && row.state !== 'closed' && (row.respondedOn ?? day) <= day
     const openState = row.respondedOn !== null && row.respondedOn <= day ? 'in-progress' : 'issued'
     const state: FindingState = then.closedOn ? 'closed' : isCurrent ? row.state : openState
@@ -92,7 +92,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
       percent: past.length === steps.length ? row.percent : then.doneReportedOn ? 100 : (progress?.percent ?? null),
       replyDueOn: reply ? reply.wasDueOn : row.replyDueOn,
       isOrdered: setter?.kind === 'ordered' && setter.newDueOn === then.dueOn,
-      repaidInPeriod: Number(then.returned) + Number(row.recovered) - backBefore,
+      repaidInPeriod: then.returned + Number(row.recovered) - backBefore,
     }
   })
 }

@@ -6,14 +6,14 @@ import type {Upload} from '#web'
 import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
 import {buildAccountWithoutOfficialError} from '../../../set-up.ts'
 import {ensureTortCase} from '../../tort/tort.actions.ts'
-import {assertRepaymentWithinDebt, calculateFindingBalance, isClosedWithOutstandingDebt} from '../balance.ts'
+import {calculateFindingBalance, isClosedWithOutstandingDebt} from '../balance.ts'
 import {assertNotBarredFromFinding, listDisqualifyingAuditorImpairments} from '../barring-impairments.ts'
-import {withDebtIncreaseAlert} from '../debt.actions.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
 import {isEditionPending} from '../edition/edition.ts'
 import {findings, lockEngagementFindings} from '../finding.store.ts'
+import {addReceipt, recordRepaidTotal} from '../receipt/receipt.actions.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
-import type {ExtensionDecision, FollowUpInput, Verification} from './follow-up.fields.ts'
+import type {ExtensionDecision, FollowUpInput, StepReceipt, Verification} from './follow-up.fields.ts'
 import {
   type FollowUpFindingRow,
   findPermittedFinding,
@@ -25,7 +25,6 @@ import {
   agencyFindingSubject,
   awaitingResponseMessage,
   earliestKnownDate,
-  findLatestRepaymentAndDueDateEntries,
   isFindingInFollowUp,
   isGovernorOrderEntry,
   restartsCorrectiveAction,
@@ -77,7 +76,6 @@ export async function saveFollowUp(
   const was = {
     wasDueOn: changes.dueOn ? finding.dueOn : null,
     wasAnswerDueOn: changes.answerDueOn ? finding.answerDueOn : null,
-    wasReturned: finding.returned,
   }
   const {id, payload} = await followUps.insert(tx, {
     ...step,
@@ -99,13 +97,6 @@ export async function saveFollowUp(
   return id
 }
 
-/** The day must lie between the issue of the finding and today. @throws Refusal invalid at `onDay` */
-function assertDay({issuedOn}: FindingTable, onDay: Day, today: Day): void {
-  if (onDay > today) throw invalidField('onDay', 'audit.problem.notYet')
-  if (issuedOn !== null && onDay < issuedOn)
-    throw invalidField('onDay', 'followUp.problem.beforeIssue', {day: issuedOn})
-}
-
 const latest = (one: Day | null, other: Day): Day => (one !== null && one > other ? one : other)
 
 /**
@@ -115,17 +106,15 @@ const latest = (one: Day | null, other: Day): Day => (one !== null && one > othe
 const inProgressChange = ({state}: FindingTable): Partial<FindingTable> =>
   state === 'responded' ? {state: 'in-progress'} : {}
 
-/**
- * Returns the column update that sets a finding's total repaid amount to `returned`. Returns no update if a total for a
- * date after `onDay` is already recorded.
- */
-async function repaidTotalChange(tx: Tx, finding: FindingTable, returned: number | null, onDay: Day) {
-  if (returned === null) return {}
-  assertRepaymentWithinDebt(finding, returned)
-  return (findLatestRepaymentAndDueDateEntries(await listFindingFollowUps(tx.db, finding.id)).returned?.onDay ?? '') >
-    onDay
-    ? {}
-    : {returned}
+/** @throws Refusal invalid: a receipt has a date and no amount */
+async function addStepReceipt(
+  tx: Tx,
+  step: Pick<FollowUpTable, 'id' | 'findingId' | 'onDay'>,
+  {returned, receiptOn}: StepReceipt,
+) {
+  const {id: followUpId, findingId, onDay} = step
+  if (returned) await addReceipt(tx, {findingId, followUpId, receivedOn: receiptOn ?? onDay, amount: returned})
+  else if (receiptOn) throw invalidField('returned', 'form.required')
 }
 
 /** Moves an engagement's findings from 'responded' to 'in-progress' after the governor's decision on the report. */
@@ -136,16 +125,17 @@ export async function startCorrectiveActions(tx: Tx, engagementId: string): Prom
 }
 
 /** Records what an auditor found when following up. */
-export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...step}: FollowUpInput) {
+export async function recordFollowUp(tx: Tx, id: string, input: FollowUpInput) {
+  const {version, returned, receiptOn = null, repaidTotal = null, ...step} = input
   const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
   if (!isClosedWithOutstandingDebt(finding)) assertFindingInFollowUp(finding)
-  assertDay(finding, step.onDay, tx.today)
   const changes = {
     lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
     ...inProgressChange(finding),
-    ...(await repaidTotalChange(tx, finding, returned, step.onDay)),
   }
-  await withDebtIncreaseAlert(tx, id, () => saveFollowUp(tx, finding, 'followed-up', {...step, returned}, changes))
+  const saved = {id: await saveFollowUp(tx, finding, 'followed-up', step, changes), findingId: id, onDay: step.onDay}
+  await addStepReceipt(tx, saved, {returned, receiptOn})
+  if (repaidTotal !== null) await recordRepaidTotal(tx, saved, repaidTotal)
 }
 
 /**
@@ -193,14 +183,13 @@ export async function assertAuditorIndependentOfFinding(tx: Tx, finding: Finding
 export async function verifyFinding(
   tx: Tx,
   id: string,
-  {outcome, version, returned, ...step}: Verification,
+  {outcome, version, returned, receiptOn = null, ...step}: Verification,
   uploads: readonly Upload[],
 ): Promise<AttachResult> {
   const finding = await lockFindingForFollowUp(tx, id, 'verify', version)
   assertFindingInFollowUp(finding)
   assertNotAwaitingResponse(finding, tx.today)
   await assertAuditorIndependentOfFinding(tx, finding)
-  assertDay(finding, step.onDay, tx.today)
   const verified = outcome === 'verified'
   const day = (await listFindingFollowUps(tx.db, id)).findLast(restartsCorrectiveAction)?.onDay ?? ''
   if (verified && step.onDay < day) throw invalidField('onDay', 'followUp.problem.beforeRestart', {day})
@@ -211,17 +200,17 @@ export async function verifyFinding(
     tx,
     finding,
     outcome,
-    {...step, returned},
+    step,
     {
       verifiedOn: verified ? earliestKnownDate(finding.verifiedOn, step.onDay) : null,
       ...(verified ? {} : {doneReportedOn: null}),
       doneAwaitsHeadOn: null,
       lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
       ...inProgressChange(finding),
-      ...(await repaidTotalChange(tx, finding, returned, step.onDay)),
     },
     verified && wouldMakeCompletionOnTime(finding, step.onDay, tx.today) ? {alert} : {},
   )
+  await addStepReceipt(tx, {id: row, findingId: id, onDay: step.onDay}, {returned, receiptOn})
   return attachUploads(tx, uploads, {subject: verificationFilesSubject, subjectId: row, unitId: finding.unitId})
 }
 
@@ -248,7 +237,6 @@ export async function closeFinding(
   if (amount > 0 && !unreturnedReason) throw invalidField('unreturnedReason', 'followUp.problem.unreturned', {amount})
   const closedOn = onDay ?? tx.today
   const day = finding.lastFollowedUpOn ?? finding.verifiedOn
-  if (closedOn > tx.today) throw invalidField('onDay', 'audit.problem.notYet')
   if (onDay && onDay < day) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day})
   const closed: Partial<FindingTable> = {
     state: 'closed',

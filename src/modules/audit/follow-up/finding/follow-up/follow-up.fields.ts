@@ -10,21 +10,35 @@ export const followUpTextField = (form: string, max = 4000) => field.prose(max, 
 
 const onDay = field.actDay({label: 'followUp.form.onDay'})
 
-/** The total repaid so far. Null if it has not changed. */
-const returned = field.money(
-  {zero: true},
-  {label: 'followUp.form.returned', help: 'followUp.form.returnedHelp', optional: true},
-)
+/** The money that was repaid since the last entry. Its date is that of the step, unless `receiptOn` is given. */
+export const stepReceiptFields = {
+  returned: field.money(
+    {zero: true},
+    {label: 'followUp.form.returned', help: 'followUp.form.returnedHelp', optional: true},
+  ),
+  receiptOn: field.actDay({label: 'receipt.field.receivedOn', help: 'followUp.form.receiptOnHelp', optional: true}),
+}
+
+export type StepReceipt = {returned: number | null; receiptOn?: Day | null}
+
+/** The total repaid on the step's date. Only the API's operation asks for it. */
+const repaidTotal = field.asRemovableField(field.money({zero: true}, {label: 'finding.field.returned', optional: true}))
 
 export const followUpFields = {
   onDay,
   roundCountsFrom: recurringDutyRoundField,
   words: followUpTextField('follow-ups', 8000),
-  returned,
+  ...stepReceiptFields,
+  repaidTotal,
 }
-export type FollowUpInput = Omit<VersionedInput<typeof followUpFields>, 'roundCountsFrom'> & {
-  roundCountsFrom?: Day | null
-}
+export type FollowUpInput = Omit<
+  VersionedInput<typeof followUpFields>,
+  'roundCountsFrom' | 'receiptOn' | 'repaidTotal'
+> &
+  StepReceipt & {
+    repaidTotal?: number | null
+    roundCountsFrom?: Day | null
+  }
 
 export const extensionFields = {
   outcome: field.radios(['grant', 'refuse'], 'followUp.outcome', {label: 'followUp.form.extension.outcome'}),
@@ -45,14 +59,14 @@ export const verificationFields = {
   }),
   onDay: field.actDay({label: 'followUp.form.onDay', help: 'followUp.form.verification.onDayHelp'}),
   words: followUpTextField('verification', 8000),
-  returned,
+  ...stepReceiptFields,
   files: field.files({
     label: 'auditee.progressForm.files',
     help: 'auditee.delivery.filesHelp',
     accept: buildAcceptAttribute(),
   }),
 }
-export type Verification = Omit<VersionedInput<typeof verificationFields>, 'files'>
+export type Verification = Omit<VersionedInput<typeof verificationFields>, 'files' | 'receiptOn'> & StepReceipt
 
 export const unpaidClosureReasonField = field.textarea(2000, {
   label: 'finding.field.unreturnedReason',

@@ -8,6 +8,8 @@ import {canReplyToResponse, isResponseConfirmed, responseFilesSubject} from '../
 import {isClosedWithOutstandingDebt} from '../balance.ts'
 import {describeFindingDeadline, findingProgressBadge} from '../board/board.page.ts'
 import {findingPath} from '../finding.ts'
+import {buildReceiptsCard} from '../receipt/receipt.page.ts'
+import {listFindingReceipts} from '../receipt/receipt.store.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
 import {
   type FollowUpFindingRow,
@@ -160,7 +162,9 @@ async function loadFollowUpPanel(
     ...(await listFileViewsByRecord(deps, verificationFilesSubject, ids, t)),
   ])
   const read = {finding, responses, steps, files}
-  return {view: followUpPanelTemplateName, model: followUpPanel(read, {ability, lang, today: clock.today(), t})}
+  const reader = {ability, lang, today: clock.today(), t}
+  const receipts = buildReceiptsCard(finding, await listFindingReceipts(db, id), reader)
+  return {view: followUpPanelTemplateName, model: {...followUpPanel(read, reader), receipts}}
 }
 
 /**

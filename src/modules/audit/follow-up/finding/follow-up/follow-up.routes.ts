@@ -1,6 +1,7 @@
 import {type Action, can, type Deps, type Reader} from '#core'
 import {conflict, forbidden, orNotFound, Refusal} from '#lib'
 import {buildUnfulfilledDutyRoundDropdown, preselectDutyRoundFromQuery} from '#modules/compliance'
+import {formatBaht} from '#thai'
 import {
   type Ctx,
   correctionReason,
@@ -18,10 +19,12 @@ import {
 import {buildFieldError} from '#web/fields'
 import {buildMistakenFileRemovalForm} from '../../../wrong-files-form.ts'
 import {isClosedWithOutstandingDebt} from '../balance.ts'
+import {listFindingProblems} from '../finding.invariants.ts'
 import {findingById, findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {buildFindingFormCrumbs} from '../finding-forms.ts'
 import {reopenedDemandReplyDueDate} from '../others/others.demand.ts'
+import {receiptRoutes} from '../receipt/receipt.routes.ts'
 import {loadFindingDutyPeriods} from '../rule-subject/rule-subject.rounds.ts'
 import type {FindingTable} from '../tables.ts'
 import {
@@ -42,6 +45,7 @@ import {
   extensionFields,
   followUpFields,
   followUpTextField,
+  type StepReceipt,
   unpaidClosureReasonField,
   verificationFields,
 } from './follow-up.fields.ts'
@@ -52,18 +56,18 @@ import {
   listEffectiveFollowUps,
   listFindingFollowUps,
 } from './follow-up.store.ts'
-import {
-  awaitingResponseMessage,
-  findLatestRepaymentAndDueDateEntries,
-  followUpWithdrawalPermissions,
-} from './follow-up.ts'
+import {awaitingResponseMessage, findLatestDueDateEntry, followUpWithdrawalPermissions} from './follow-up.ts'
 import {followUpWithdrawal, listFindingFilesFromAgency, removeAgencyFiles} from './withdrawal.actions.ts'
 
-const returnedIfOwed = ({toReturn}: FollowUpFindingRow) => (toReturn === null ? {returned: null} : {})
+const buildReceiptWidgets = ({toReturn, returned}: FollowUpFindingRow) =>
+  toReturn === null
+    ? {returned: null, receiptOn: null}
+    : {returned: {help: 'followUp.form.returnedSoFar', values: {amount: returned ?? 0}}}
 
 /** What auditors can do about an issued finding, each on its own page. */
 export function followUpRoutes(router: Routes, deps: Deps): void {
   followUpWithdrawalRoutes(router, deps)
+  receiptRoutes(router, deps)
   const form = formGroup<FollowUpFindingRow>(router, deps, {messages: 'followUp', above: buildFindingFormCrumbs})
   const step = (name: string, action: Action<'Finding'>) => ({
     path: `${findingPath(':id')}/${name}`,
@@ -87,6 +91,15 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
       summary: await summaryOf(deps, row, getPageViewerContext(ctx, deps)),
     }),
   })
+  const check = ({onDay, returned, receiptOn}: Partial<StepReceipt & {onDay: string}>, {id}: FollowUpFindingRow) =>
+    listFindingProblems({db: deps.db, today: deps.clock.today()}, id, (stored) => ({
+      acts: [...stored.acts, ...(onDay ? [{id: '', day: onDay, field: 'onDay'}] : [])],
+      returned: (stored.returned ?? 0) + (returned ?? 0),
+      receipts: [
+        ...stored.receipts,
+        {id: '', receivedOn: receiptOn ?? deps.clock.today(), amount: returned ?? 0, reference: null},
+      ],
+    }))
   function requireHeard(row: FollowUpFindingRow): void {
     assertFindingInFollowUp(row)
     const waiting = awaitingResponseMessage(row, deps.clock.today())
@@ -98,8 +111,11 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
       if (!isClosedWithOutstandingDebt(row)) assertFindingInFollowUp(row)
     },
     fields: followUpFields,
+    adapt: ({toReturn}, {state}) =>
+      toReturn === null || state.body.repaidTotal === undefined ? {repaidTotal: null} : {},
+    check,
     widgets: async (row, t) => ({
-      ...returnedIfOwed(row),
+      ...buildReceiptWidgets(row),
       ...buildUnfulfilledDutyRoundDropdown(await loadFindingDutyPeriods(deps, row, 'followUp'), t),
     }),
     suggest: async (row, ctx) => preselectDutyRoundFromQuery(await loadFindingDutyPeriods(deps, row, 'followUp'), ctx),
@@ -126,8 +142,9 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     ...withSummary(loadFindingVerificationSummary),
     requireOpen: requireHeard,
     fields: verificationFields,
+    check,
     widgets: async (row) => ({
-      ...returnedIfOwed(row),
+      ...buildReceiptWidgets(row),
       files: (await hasAgencyEvidence(deps.db, row.id))
         ? {}
         : {optional: false, help: 'followUp.form.verification.filesNeeded'},
@@ -162,7 +179,6 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
 }
 
 const fields = {
-  returned: field.money({zero: true}, {help: true, optional: true}),
   dueOn: field.asRemovableField(field.plannedDay({help: true})),
   reason: correctionReason,
 }
@@ -191,24 +207,20 @@ function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
     }),
     fields,
     async adapt({id, entry}) {
-      const {returned, dueOn} = findLatestRepaymentAndDueDateEntries(await listEffectiveFollowUps(deps.db, id))
-      return {...(returned?.id !== entry.id && {returned: null}), ...(dueOn?.id !== entry.id && {dueOn: null})}
+      return findLatestDueDateEntry(await listEffectiveFollowUps(deps.db, id))?.id === entry.id ? {} : {dueOn: null}
     },
     async suggest({id, entry}) {
-      const earlier = findLatestRepaymentAndDueDateEntries(
-        (await listEffectiveFollowUps(deps.db, id)).filter((step) => step.id !== entry.id),
-      )
-      return {
-        returned: earlier.returned?.returned ?? entry.wasReturned,
-        dueOn: earlier.dueOn?.newDueOn ?? entry.wasDueOn,
-      }
+      const others = (await listEffectiveFollowUps(deps.db, id)).filter((step) => step.id !== entry.id)
+      return {dueOn: findLatestDueDateEntry(others)?.newDueOn ?? entry.wasDueOn}
     },
     async follows(db, {id}, t) {
       const row = await findingById(db, id)
-      return (['lastFollowedUpOn', 'verifiedOn', 'extensionAskedOn', 'dueOn'] as const).map((name) => ({
+      const dates = (['lastFollowedUpOn', 'verifiedOn', 'extensionAskedOn', 'dueOn'] as const).map((name) => ({
         label: t(`auditCorrection.follows.${name}`),
         value: row?.[name] ? t('auditCorrection.day', {day: row[name]}) : null,
       }))
+      const repaid = t('audit.baht', {amount: formatBaht(row?.returned ?? 0)})
+      return [...dates, {label: t('finding.field.returned'), value: repaid}]
     },
   })
 }

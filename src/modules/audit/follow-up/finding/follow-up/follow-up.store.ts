@@ -14,10 +14,9 @@ export const followUps = withEvents('followUp', {
   of: 'findingId',
   event: 'audit.finding',
   own: ['recordedAt', 'recordedByName'],
-  as: {returned: 'returnedAmount'},
   // Left out of the audit trail, because the event already records the type, reason, actor and previous values. A
   // withdrawn step is identified by its date and text.
-  unlogged: ['kind', 'words', 'accountId', 'officialId', 'withdrawsId', 'wasDueOn', 'wasAnswerDueOn', 'wasReturned'],
+  unlogged: ['kind', 'words', 'accountId', 'officialId', 'withdrawsId', 'wasDueOn', 'wasAnswerDueOn'],
 })
 
 export const findingResponses = withEvents('findingResponse', {

@@ -123,11 +123,6 @@ export const isStepShownToAuditors = ({kind}: Pick<FollowUpTable, 'kind'>): bool
 export const followUpChangesDueDate = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDueOn'>): boolean =>
   newDueOn !== null && kind !== 'extension-asked'
 
-/**
- * Finds the follow-up entry that last changed a finding's repaid amount, and the entry that last changed its due date.
- * 'Last' goes by the date of the event, not by when it was entered.
- */
-export function findLatestRepaymentAndDueDateEntries(steps: readonly FollowUpTable[]) {
-  const byDay = steps.toSorted((a, b) => a.onDay.localeCompare(b.onDay))
-  return {returned: byDay.findLast(({returned}) => returned !== null), dueOn: byDay.findLast(followUpChangesDueDate)}
-}
+/** Finds the follow-up entry that last changed a finding's due date, by the date of the event and not of its entry. */
+export const findLatestDueDateEntry = (steps: readonly FollowUpTable[]) =>
+  steps.toSorted((a, b) => a.onDay.localeCompare(b.onDay)).findLast(followUpChangesDueDate)

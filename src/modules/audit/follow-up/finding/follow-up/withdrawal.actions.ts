@@ -8,9 +8,9 @@ import type {Day} from '#thai'
 import {assertFilesNotUsedAsEvidence} from '../../../fieldwork/paper/evidence.store.ts'
 import type {MistakenFileRemovalInput} from '../../../wrong-files-form.ts'
 import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
-import {assertRepaymentWithinDebt} from '../balance.ts'
-import {withDebtIncreaseAlert} from '../debt.actions.ts'
 import {findings} from '../finding.store.ts'
+import {withdrawReceipt} from '../receipt/receipt.actions.ts'
+import {listFindingReceipts} from '../receipt/receipt.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {assertAuditorIndependentOfFinding, lockFindingForFollowUp} from './follow-up.actions.ts'
 import {
@@ -22,7 +22,7 @@ import {
 } from './follow-up.store.ts'
 import {
   deriveCompletionDates,
-  findLatestRepaymentAndDueDateEntries,
+  findLatestDueDateEntry,
   followUpWithdrawalPermissions,
   isFindingInFollowUp,
   progressReportFilesSubject,
@@ -56,10 +56,10 @@ function derivePendingExtension(steps: Steps) {
   return {extensionAskedOn: last?.kind === 'extension-asked' ? last.onDay : null}
 }
 
-type Withdrawal = {reason: string; returned: number | null; dueOn: Day | null}
+type Withdrawal = {reason: string; dueOn: Day | null}
 
 /**
- * Withdraws an auditor's follow-up step.
+ * Withdraws an auditor's follow-up step, and the receipt that was entered with it.
  * @throws Refusal not-found, forbidden; conflict: the finding's closure may depend on the step; invalid at `dueOn`
  */
 export const followUpWithdrawal = followUps.withdrawal({
@@ -73,27 +73,26 @@ export const followUpWithdrawal = followUps.withdrawal({
     tx.require(action, 'Finding', finding)
     if (action !== 'follow-up' && !isFindingInFollowUp(finding)) throw conflict('auditCorrection.problem.reopenFirst')
     if (action === 'verify') await assertAuditorIndependentOfFinding(tx, finding)
-    const {reason, returned, dueOn} = input
+    const {reason, dueOn} = input
     const others = steps.filter((each) => each !== step)
-    const before = findLatestRepaymentAndDueDateEntries(others).dueOn
+    const before = findLatestDueDateEntry(others)
     const ordered = before?.kind === 'ordered' ? before.newDueOn : null
-    assertRepaymentWithinDebt(finding, returned)
     if (dueOn && ordered && dueOn !== ordered) throw invalidField('dueOn', 'followUp.problem.ordered', {day: ordered})
     if (dueOn && !ordered && (dueOn < (finding.issuedOn ?? '') || dueOn >= (step.newDueOn ?? '')))
       throw invalidField('dueOn', 'auditCorrection.problem.earlierDue')
-    const setters = findLatestRepaymentAndDueDateEntries(steps)
     const changes = {
       ...(action === 'extend' ? derivePendingExtension(others) : deriveLastFollowUpDate(others)),
       ...(action === 'verify' && deriveCompletion(others, finding)),
-      ...(setters.returned === step && {returned}),
-      ...(setters.dueOn === step && {dueOn}),
+      ...(findLatestDueDateEntry(steps) === step && {dueOn}),
     }
     const {accountId, officialId} = tx.actor
     const kind = 'step-withdrawn'
     const withdrawal = {findingId, withdrawsId: stepId, onDay: tx.today, words: reason, accountId, officialId}
     await followUps.insert(tx, {...withdrawal, kind})
     const event = {before: {onDay: step.onDay, words: step.words}, reason}
-    await withDebtIncreaseAlert(tx, findingId, () => findings.change(tx, finding, changes, kind, event))
+    await findings.change(tx, finding, changes, kind, event)
+    for (const receipt of await listFindingReceipts(tx.db, findingId))
+      if (receipt.followUpId === stepId) await withdrawReceipt(tx, receipt, reason)
   },
 })
 

@@ -7,6 +7,7 @@ import {agenciesById} from '../../../agencies.ts'
 import {listOpenAuditUnits} from '../../../planning/auditor/auditor.store.ts'
 import {assertNotBarredFromFinding} from '../barring-impairments.ts'
 import {resolveFindingCategory} from '../category/category.actions.ts'
+import {listFindingProblems} from '../finding.invariants.ts'
 import {findings} from '../finding.store.ts'
 import {assertFindingInFollowUp, lockFindingForFollowUp} from '../follow-up/follow-up.actions.ts'
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
@@ -20,7 +21,7 @@ import {
   listFindingsOfSameLetter,
   listRepliesToExternalAuditor,
 } from './others.store.ts'
-import {externalReplyFileSubject, findLastReplyToExternalAuditor, validateExternalReplyDates} from './others.ts'
+import {externalReplyFileSubject, findLastReplyToExternalAuditor, validateNextReplyDate} from './others.ts'
 
 /**
  * Registers a finding of another body. The agency sees it at once, but not the scan of the letter.
@@ -106,22 +107,13 @@ export async function correctExternalFinding(
 async function validateAgainstHistory(tx: Tx, row: FindingTable, input: ExternalFindingInput): Promise<Problem[]> {
   const steps = await listFindingFollowUps(tx.db, row.id)
   const responses = await listFindingResponses(tx.db, row.id)
-  const days = [...steps.map(({onDay}) => onDay), ...responses.map(({givenOn}) => givenOn)].sort()
-  const problems: Problem[] = []
-  if (input.agencyId !== row.agencyId && days.length > 0)
+  const {issuedOn, toReturn} = input
+  const problems = (await listFindingProblems(tx, row.id, () => ({issuedOn, toReturn}))).map((problem) => ({
+    ...problem,
+    field: problem.field === 'returned' ? 'toReturn' : 'issuedOn',
+  }))
+  if (input.agencyId !== row.agencyId && steps.length + responses.length > 0)
     problems.push({field: 'agencyId', message: {key: 'followUp.problem.agencyAtWork'}})
-  if (days[0] !== undefined && input.issuedOn > days[0])
-    problems.push({field: 'issuedOn', message: {key: 'followUp.problem.issuedAfterWork', values: {day: days[0]}}})
-  const [replied] = (await listRepliesToExternalAuditor(tx.db, [row.id])).filter(
-    ({withdrawnReason}) => withdrawnReason === null,
-  )
-  if (replied && input.issuedOn > replied.sentOn)
-    problems.push({field: 'issuedOn', message: {key: 'others.problem.afterReply', values: {day: replied.sentOn}}})
-  if (input.toReturn !== row.toReturn && (input.toReturn ?? 0) < (row.returned ?? 0))
-    problems.push({
-      field: 'toReturn',
-      message: {key: 'others.problem.belowReturned', values: {amount: row.returned ?? 0}},
-    })
   if (input.dueOn !== row.dueOn && steps.some(({kind}) => kind === 'extension-granted'))
     problems.push({field: 'dueOn', message: {key: 'followUp.problem.extended'}})
   return problems
@@ -149,7 +141,7 @@ export async function recordReplyToExternalAuditor(
   const row = await lockExternalFinding(tx, id, input.version)
   const same = new Set((await listFindingsOfSameLetter(tx.db, row)).map((other) => other.id))
   const problems = [
-    ...validateExternalReplyDates(input, row, tx.today),
+    ...validateNextReplyDate(input),
     ...(input.also.every((other) => same.has(other)) ? [] : [buildFieldError('also', 'form.choiceUnknown')]),
   ]
   if (problems.length > 0) throw invalid(problems)

@@ -8,6 +8,7 @@ import {requireOwnAuditUnit} from '../../../own-unit.ts'
 import {loadFindingCategories} from '../category/category.store.ts'
 import {buildFindingFormModel} from '../draft/draft.page.ts'
 import {buildOfficeDefinedOptions} from '../finding.fields.ts'
+import {listFindingProblems} from '../finding.invariants.ts'
 import {loadRequestedFinding} from '../finding.routes.ts'
 import {findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
@@ -41,7 +42,7 @@ import {
   externalFindingsPath,
   externalReplyDueOn,
   findLastReplyToExternalAuditor,
-  validateExternalReplyDates,
+  validateNextReplyDate,
 } from './others.ts'
 
 const findingRoute = findingPath(':id')
@@ -140,7 +141,12 @@ export function externalFindingRoutes(router: Routes, deps: Deps): void {
     version: (row) => row.version,
     lead: (row, t) => ({source: t(`followUp.source.${row.source}`), letter: row.sourceLetter ?? ''}),
     page: (_, t) => ({verb: t('others.reply.title')}),
-    check: (input, row) => validateExternalReplyDates(input, row, deps.clock.today()),
+    async check(input, {id}) {
+      const reply = input.sentOn ? [{id: '', day: input.sentOn, field: 'sentOn'}] : []
+      const context = {db: deps.db, today: deps.clock.today()}
+      const problems = await listFindingProblems(context, id, ({acts}) => ({acts: [...acts, ...reply]}))
+      return [...problems.map((problem) => ({...problem, field: 'sentOn'})), ...validateNextReplyDate(input)]
+    },
     run: (tx, {id}, {files, ...input}, {version}) =>
       recordReplyToExternalAuditor(tx, deps, id, {...input, version}, files),
     flash: 'others.said.replied',

@@ -43,18 +43,8 @@ export const externalReplyOwedSql =
 
 type ReplyDays = {sentOn?: Day; nextDueOn?: Day | null}
 
-export function validateExternalReplyDates(
-  {sentOn, nextDueOn}: ReplyDays,
-  {issuedOn}: FindingTable,
-  today: Day,
-): Problem[] {
-  if (sentOn === undefined) return []
-  return [
-    ...(sentOn > today ? [buildFieldError('sentOn', 'audit.problem.notYet')] : []),
-    ...(issuedOn !== null && sentOn < issuedOn ? [buildFieldError('sentOn', 'others.problem.beforeLetter')] : []),
-    ...(nextDueOn && nextDueOn <= sentOn ? [buildFieldError('nextDueOn', 'others.problem.nextEarlier')] : []),
-  ]
-}
+export const validateNextReplyDate = ({sentOn, nextDueOn}: ReplyDays): Problem[] =>
+  sentOn && nextDueOn && nextDueOn <= sentOn ? [buildFieldError('nextDueOn', 'others.problem.nextEarlier')] : []
 
 export const findLastReplyToExternalAuditor = (all: readonly ExternalAuditorReplyTable[]) =>
   all.findLast(({withdrawnReason}) => withdrawnReason === null)

@@ -11,7 +11,8 @@ import {
   type FindingCompletionDates,
   followUpChangesDueDate,
 } from '../follow-up/follow-up.ts'
-import type {FollowUpTable} from '../tables.ts'
+import {calculateRepaidAsOf} from '../receipt/receipt.ts'
+import type {FindingReceiptTable, FollowUpTable} from '../tables.ts'
 
 /**
  * The text columns of a finding that the rules check. The query returns 1 for a column with text and 0 for an empty
@@ -69,7 +70,7 @@ export async function listIssuedFindingIdsOfEngagements(
 }
 
 type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn' | 'wasDueOn'>
-type Step = FollowUpFacts & Pick<FollowUpTable, 'returned' | 'percent'>
+type Step = FollowUpFacts & Pick<FollowUpTable, 'percent'>
 export type StoredFollowUpStep = Step & Pick<FollowUpTable, 'id' | 'roundCountsFrom' | 'wasAnswerDueOn'>
 
 /** Loads the follow-up steps of the findings, keyed by finding ID and sorted by date. Withdrawn steps are excluded. */
@@ -78,7 +79,7 @@ export async function loadFollowUpStepsByFinding(db: Reader, ids: readonly strin
   await inBatches([...ids], async (some) => {
     const found = db
       .selectFrom('followUp')
-      .select(['id', 'findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned', 'percent', 'roundCountsFrom'])
+      .select(['id', 'findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'percent', 'roundCountsFrom'])
       .select('wasAnswerDueOn')
       .where(followUpNotWithdrawnCondition)
     rows.push(...(await found.where('findingId', 'in', some).orderBy('id').execute()))
@@ -167,13 +168,16 @@ export const findingCompletionOnDate = (
     ? deriveCompletionDates(steps.filter(({onDay}) => onDay <= day))
     : {doneReportedOn: dateIfReached(day, now.doneReportedOn), verifiedOn: dateIfReached(day, now.verifiedOn)}
 
-type ReportedFinding = FollowUpColumns & FindingCompletionDates & {returned: number | null; atIssue: number | null}
+type ReportedFinding = FollowUpColumns & FindingCompletionDates & {returned: number | null}
 
 /** Returns a finding's due date, repaid amount, completion and closure as of a date, for use by all reports. */
-export function findingSnapshotOnDate(now: ReportedFinding, steps: readonly Step[], day: Day) {
-  const totals = steps.filter(({returned}) => returned !== null)
-  const total = totals.findLast(({onDay}) => onDay <= day)
-  const returned = total === totals.at(-1) ? now.returned : (total?.returned ?? now.atIssue)
+export function findingSnapshotOnDate(
+  now: ReportedFinding,
+  steps: readonly Step[],
+  receipts: readonly FindingReceiptTable[],
+  day: Day,
+) {
+  const returned = calculateRepaidAsOf(now, receipts, day)
   const {dueOn = null, ...then} = findingStatusOnDate(now, steps, day)
   const closedOn = dateIfReached(day, then.closedOn)
   const closureVerified = closedOn !== null && then.closureVerified

@@ -1,0 +1,78 @@
+import {defineInvariant, type Reader, type Violation} from '#core'
+import type {Problem} from '#lib'
+import type {Day} from '#thai'
+import {rowField} from '#web'
+import {type FindingHistory, loadFindingHistories} from './finding-history.store.ts'
+import {calculateRepaidAsOf} from './receipt/receipt.ts'
+
+const notYet = {key: 'audit.problem.notYet'}
+
+/** Reports only the earliest act that precedes the issue, and counts the others in its size. */
+function checkActDates({issuedOn, acts}: FindingHistory, today: Day): Violation[] {
+  const future = acts.filter(({day}) => day > today).map(({id, field}) => ({field, key: id, message: notYet}))
+  const early = acts.filter(({day}) => issuedOn !== null && day < issuedOn)
+  const first = early.toSorted((a, b) => a.day.localeCompare(b.day))[0]
+  if (!first || issuedOn === null) return future
+  const message = {key: 'followUp.problem.beforeIssue', values: {day: issuedOn, actDay: first.day}}
+  return [...future, {field: ['onDay', 'sentOn', 'doneOn', 'issuedOn'], message, size: early.length}]
+}
+
+function checkRepaidTotal(finding: FindingHistory): Violation[] {
+  const {id, toReturn, returned, receipts} = finding
+  const field = ['returned', 'repaidTotal', rowField('returned', id), 'amount', 'toReturn']
+  const totals = [returned ?? 0, ...receipts.map(({receivedOn}) => calculateRepaidAsOf(finding, receipts, receivedOn))]
+  const excess = Math.max(...totals) - (toReturn ?? 0)
+  const shortfall = -Math.min(...totals)
+  return [
+    ...(excess > 0 ? [{field, message: {key: 'finding.problem.returnedMore'}, size: excess}] : []),
+    ...(shortfall > 0 ? [{field, message: {key: 'receipt.problem.negativeTotal'}, size: shortfall}] : []),
+  ]
+}
+
+function checkReceipts({id, issuedOn, receipts}: FindingHistory, today: Day): Violation[] {
+  const field = ['receiptOn', rowField('receiptOn', id), 'receivedOn']
+  return receipts.flatMap(({id: key, receivedOn, reference}, at): Violation[] => {
+    const isRepeated = reference !== null && receipts.slice(0, at).some((each) => each.reference === reference)
+    const beforeIssue = {key: 'receipt.question.beforeIssue', values: {day: receivedOn}}
+    const repeated = {key: 'receipt.problem.repeated'}
+    return [
+      ...(receivedOn > today ? [{field, key, message: notYet}] : []),
+      ...(receivedOn < (issuedOn ?? '') ? [{field, key, message: beforeIssue, asks: true as const}] : []),
+      ...(isRepeated ? [{field: 'reference', key: reference, message: repeated, isDuplicate: true as const}] : []),
+    ]
+  })
+}
+
+/**
+ * A finding's responses, follow-up steps and replies lie between its issue and today. Its total repaid is on every date
+ * between zero and the amount due, and each receipt is entered once.
+ */
+export const findingInvariant = defineInvariant({
+  name: 'audit.finding',
+  record: 'Finding',
+  table: 'finding',
+  correctedBy: 'follow-up',
+  load: loadFindingHistories,
+  check: (finding: FindingHistory, today) => [
+    ...checkActDates(finding, today),
+    ...checkRepaidTotal(finding),
+    ...checkReceipts(finding, today),
+  ],
+})
+
+/** Lists the errors that a change of a stored finding would cause, for a form's `check`. */
+export async function listFindingProblems(
+  {db, today}: {db: Reader; today: Day},
+  id: string,
+  change: (stored: FindingHistory) => Partial<FindingHistory>,
+): Promise<Problem[]> {
+  const [stored] = await loadFindingHistories(db, [id])
+  return stored ? findingInvariant.listProblems(today, {...stored, ...change(stored)}, stored) : []
+}
+
+/** Lists the errors in the amounts of a finding that has no receipts yet. */
+export const listDraftAmountProblems = (amounts: Pick<FindingHistory, 'toReturn' | 'returned'>): Problem[] =>
+  checkRepaidTotal({...amounts, id: '', issuedOn: null, acts: [], receipts: []}).map(({message}) => ({
+    field: 'returned',
+    message,
+  }))
