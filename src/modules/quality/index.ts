@@ -19,6 +19,7 @@ import {loadQualityOverviewCards} from './cards.ts'
 import {describeExternalAssessmentStatus} from './cycle/cycle-status.ts'
 import {improvementDeadlines, preparationStepDeadlines} from './deadlines.ts'
 import {standardEvidence} from './evidence/evidence.store.ts'
+import {improvementDateOrder} from './improvement/improvement.invariants.ts'
 import {improvements} from './improvement/improvement.store.ts'
 import {assessorNotes} from './note/assessor-note.store.ts'
 import {programmeRuleSubject, qualityProgrammeRecordKinds} from './programme/quality-programme.rule-subject.ts'
@@ -70,7 +71,7 @@ export const quality: Module = {
       delegation: {matter: 'quality-letters', label: 'quality.delegableDocuments'},
     },
   },
-  invariants: [assessmentDateOrder],
+  invariants: [assessmentDateOrder, improvementDateOrder],
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: assessorPanels,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,

@@ -69,7 +69,6 @@ export async function planImprovement(
 ): Promise<void> {
   const row = await lockActiveImprovement(tx, id, 'plan', version)
   const ownerName = await requireTaskOwnerName(tx, row.unitId, ownerId, dueOn)
-  if (plannedOn && plannedOn > tx.today) throw invalidField('plannedOn', 'improvement.problem.future')
   const firstPlannedOn = plannedOn ?? (isImprovementPlanned(row) ? row.plannedOn : tx.today)
   await improvements.change(tx, row, {remedy, ownerId, ownerName, dueOn, plannedOn: firstPlannedOn}, 'planned')
   await recordPlanDateIfComplete(tx, row.assessmentId, plannedOn ?? tx.today)
@@ -104,7 +103,6 @@ async function addFollowUp(
   {kind, onDay, words: text}: Pick<ImprovementFollowUpTable, 'kind' | 'onDay' | 'words'>,
   changes: Partial<ImprovementActionTable>,
 ): Promise<void> {
-  if (onDay > tx.today) throw invalidField('onDay', 'improvement.problem.future')
   // A backdated follow-up does not override the status set by a follow-up with a later date.
   const [latest] = await listImprovementFollowUps(tx.db, row.id)
   const isOverruled = kind !== 'same' && kind !== 'closed' && latest && latest.onDay > onDay
@@ -144,8 +142,6 @@ export async function verifyImprovement(
   if (row.state !== 'done') throw conflict('improvement.problem.notDone')
   if (await isSelfVerificationBarred(tx.db, row, tx.actor.officialId, tx.today))
     throw forbidden('improvement.problem.own')
-  if (outcome === 'closed' && row.doneOn && onDay < row.doneOn)
-    throw invalidField('onDay', 'improvement.problem.beforeDone', {day: row.doneOn})
   const changes =
     outcome === 'closed' ? {state: 'closed' as const, closedOn: onDay} : {state: 'open' as const, doneOn: null}
   await addFollowUp(tx, row, {kind: outcome, onDay, words: text}, changes)

@@ -199,3 +199,19 @@ export async function clearDepartedOwners<R extends Owned>(
     return row.state === 'open' && isGone ? {...row, ownerId: null, ownerName: null} : row
   })
 }
+
+/** Loads the dates of improvements and of their follow-ups. */
+export async function loadImprovementDates(db: Reader, ids: string[]) {
+  const rows = await db
+    .selectFrom('improvementAction')
+    .select(['id', 'plannedOn', 'doneOn', 'closedOn'])
+    .where('id', 'in', ids)
+    .execute()
+  const steps = await db
+    .selectFrom('improvementFollowUp')
+    .select(['id', 'actionId', 'onDay'])
+    .where('actionId', 'in', ids)
+    .execute()
+  const byAction = Map.groupBy(steps, ({actionId}) => actionId)
+  return rows.map((row) => ({...row, followUps: byAction.get(row.id) ?? []}))
+}

@@ -9,7 +9,10 @@ import type {FindingReceiptTable, FindingTable} from './tables.ts'
 /** A follow-up step, a response or a reply. `field` is the form field in which its date is entered. */
 type DatedAct = {id: string; day: Day; field: string}
 
-export type FindingHistory = Pick<FindingTable, 'id' | 'issuedOn' | 'toReturn' | 'returned'> & {
+export type FindingHistory = Pick<
+  FindingTable,
+  'id' | 'issuedOn' | 'toReturn' | 'returned' | 'seriousNotedOn' | 'seriousReportedOn'
+> & {
   acts: readonly DatedAct[]
   receipts: readonly Pick<FindingReceiptTable, 'id' | 'receivedOn' | 'amount' | 'reference'>[]
 }
@@ -19,7 +22,7 @@ const groupByFinding = <Row extends {findingId: string}>(rows: Row[]) => Map.gro
 export async function loadFindingHistories(db: Reader, ids: string[]): Promise<FindingHistory[]> {
   const rows = await db
     .selectFrom('finding')
-    .select(['id', 'issuedOn', 'toReturn', 'returned'])
+    .select(['id', 'issuedOn', 'toReturn', 'returned', 'seriousNotedOn', 'seriousReportedOn'])
     .where('id', 'in', ids)
     .execute()
   const steps = groupByFinding(

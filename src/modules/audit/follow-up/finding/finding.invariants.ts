@@ -17,7 +17,14 @@ function checkActDates({issuedOn, acts}: FindingHistory, today: Day): Violation[
   return [...future, {field: ['onDay', 'sentOn', 'doneOn', 'issuedOn'], message, size: early.length}]
 }
 
-function checkRepaidTotal(finding: FindingHistory): Violation[] {
+function checkUrgentReportDate({seriousNotedOn: day, seriousReportedOn}: FindingHistory, today: Day): Violation[] {
+  if (seriousReportedOn === null) return []
+  if (seriousReportedOn > today) return [{field: 'reportedOn', message: notYet}]
+  const message = {key: 'finding.problem.beforeNoted', values: {day: day ?? ''}}
+  return day && seriousReportedOn < day ? [{field: 'reportedOn', message}] : []
+}
+
+function checkRepaidTotal(finding: Pick<FindingHistory, 'id' | 'toReturn' | 'returned' | 'receipts'>): Violation[] {
   const {id, toReturn, returned, receipts} = finding
   const field = ['returned', 'repaidTotal', rowField('returned', id), 'amount', 'toReturn']
   const totals = [returned ?? 0, ...receipts.map(({receivedOn}) => calculateRepaidAsOf(finding, receipts, receivedOn))]
@@ -44,8 +51,8 @@ function checkReceipts({id, issuedOn, receipts}: FindingHistory, today: Day): Vi
 }
 
 /**
- * A finding's responses, follow-up steps and replies lie between its issue and today. Its total repaid is on every date
- * between zero and the amount due, and each receipt is entered once.
+ * A finding's responses, follow-up steps and replies lie between its issue and today, and its urgent report follows the
+ * day on which it was noted. Its total repaid is always between zero and the amount due, and each receipt is entered once.
  */
 export const findingInvariant = defineInvariant({
   name: 'audit.finding',
@@ -55,6 +62,7 @@ export const findingInvariant = defineInvariant({
   load: loadFindingHistories,
   check: (finding: FindingHistory, today) => [
     ...checkActDates(finding, today),
+    ...checkUrgentReportDate(finding, today),
     ...checkRepaidTotal(finding),
     ...checkReceipts(finding, today),
   ],
@@ -72,7 +80,7 @@ export async function listFindingProblems(
 
 /** Lists the errors in the amounts of a finding that has no receipts yet. */
 export const listDraftAmountProblems = (amounts: Pick<FindingHistory, 'toReturn' | 'returned'>): Problem[] =>
-  checkRepaidTotal({...amounts, id: '', issuedOn: null, acts: [], receipts: []}).map(({message}) => ({
+  checkRepaidTotal({...amounts, id: '', receipts: []}).map(({message}) => ({
     field: 'returned',
     message,
   }))

@@ -1,7 +1,7 @@
 // A serious finding is reported to the governor at once, by letter.
 
 import type {Deps, Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, notFound} from '#lib'
 import {archiveSignedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {lockEngagementForTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {findInspectableFinding, findings} from '../finding.store.ts'
@@ -33,9 +33,6 @@ export async function recordUrgentReport(
   const row = await findings.lockForUpdate(tx, id, 'draft', version)
   if (row.seriousNotedOn === null) throw conflict('finding.problem.notSerious')
   if (row.seriousReportedOn !== null && !reason) throw conflict('finding.problem.reportedAlready')
-  if (reportedOn > tx.today) throw invalidField('reportedOn', 'audit.problem.notYet')
-  if (reportedOn < row.seriousNotedOn)
-    throw invalidField('reportedOn', 'finding.problem.beforeNoted', {day: row.seriousNotedOn})
   await findings.change(
     tx,
     row,
