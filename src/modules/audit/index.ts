@@ -8,6 +8,7 @@ import {runQueuedLedgerTests} from './analytics/analysis/analysis.actions.ts'
 import {exportHitsJob, exportRankingJob, ledgerTestJobName} from './analytics/analysis/analysis.ts'
 import {backfillAnalysisCoverage} from './analytics/analysis/coverage.job.ts'
 import {loadHitsSheet} from './analytics/analysis/hits.sheet.ts'
+import {ledgerFindingTexts, refreshLedgerFindings} from './analytics/analysis/ledger-finding.texts.ts'
 import {loadRankingSheet} from './analytics/analysis/ranking.sheet.ts'
 import {ledgerImportHandler} from './analytics/ledger/ledger.actions.ts'
 import {importLedgerFile} from './analytics/ledger/ledger.job.ts'
@@ -33,8 +34,10 @@ import {auditResultsLivePage} from './follow-up/annual-report/live.ts'
 import {agencyAuditsPath} from './follow-up/auditee/notice.ts'
 import {findingsSheet} from './follow-up/finding/board/board.sheet.ts'
 import {exportFindingsJob} from './follow-up/finding/board/board.ts'
+import {findingInvariant} from './follow-up/finding/finding.invariants.ts'
 import {findingAgendaProposals} from './follow-up/finding/offer/offer.ts'
 import {findingRuleSubject} from './follow-up/finding/rule-subject/rule-subject.ts'
+import {tortCaseInvariant} from './follow-up/tort/tort.invariants.ts'
 import {loadTortAccessLists, tortAccessListener} from './follow-up/tort/tort.ties.ts'
 import {buildFindingsImport} from './from-paper/finding-import.actions.ts'
 import {buildPlanItemsImport} from './from-paper/plan-import.actions.ts'
@@ -109,11 +112,20 @@ export const audit: Module = {
     Engagement: async () => (await import('./fieldwork/report/distribution.mail.ts')).auditDocumentEmailSource,
   },
   records,
-  invariants: [engagementDateOrder, teamPeriods, charterDateOrder, longTermPlanDateOrder, annualPlanDateOrder],
+  invariants: [
+    engagementDateOrder,
+    teamPeriods,
+    charterDateOrder,
+    longTermPlanDateOrder,
+    annualPlanDateOrder,
+    findingInvariant,
+    tortCaseInvariant,
+  ],
   proposedTexts: {
+    hears: ['Ledger'],
     async read() {
       const {reportTexts, orderTexts} = await import('./fieldwork/report/report.texts.ts')
-      return [reportTexts, orderTexts]
+      return [reportTexts, orderTexts, ledgerFindingTexts]
     },
   },
   imports: {
@@ -139,7 +151,11 @@ export const audit: Module = {
   },
   disposables: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
   offers: {Finding: findingAgendaProposals},
-  listeners: [tortAccessListener, dueDateListener],
+  listeners: (deps) => [
+    tortAccessListener,
+    dueDateListener,
+    {hears: ['Ledger', 'Finding'], listen: (tx, events) => refreshLedgerFindings(tx, deps, events)},
+  ],
   jobs: {
     'audit.renew-keys': rebuildAuditSortKeys,
     [ledgerImportJobName]: importLedgerFile,

@@ -4,6 +4,7 @@ import {canSome, hasRole, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {audienceWithPermission, combineTaskAudiences, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
+import {assessmentDateOrder} from './assessment/assessment.invariants.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {externalAssessmentRuleSubject} from './assessment/external-assessment.rule-subject.ts'
 import {resolveAssessmentScope} from './assessor/assessment-scope.ts'
@@ -18,6 +19,7 @@ import {loadQualityOverviewCards} from './cards.ts'
 import {describeExternalAssessmentStatus} from './cycle/cycle-status.ts'
 import {improvementDeadlines, preparationStepDeadlines} from './deadlines.ts'
 import {standardEvidence} from './evidence/evidence.store.ts'
+import {improvementDateOrder} from './improvement/improvement.invariants.ts'
 import {improvements} from './improvement/improvement.store.ts'
 import {assessorNotes} from './note/assessor-note.store.ts'
 import {programmeRuleSubject, qualityProgrammeRecordKinds} from './programme/quality-programme.rule-subject.ts'
@@ -69,6 +71,7 @@ export const quality: Module = {
       delegation: {matter: 'quality-letters', label: 'quality.delegableDocuments'},
     },
   },
+  invariants: [assessmentDateOrder, improvementDateOrder],
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: assessorPanels,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,

@@ -258,7 +258,7 @@ export async function issueDraftReport(
   const responseDueOn = typedDueOn ?? (await defaultResponseDueDate(deps, tx.db, onDay))
   if (!responseDueOn) throw invalidField('responseDueOn', 'form.required')
   await advanceEngagement(tx, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
-  await issueFindings(tx, row, onDay)
+  await issueFindings(tx, deps, row, onDay)
   await recordLetterToAuditee(tx, row, 'draft-report', letter, onDay)
   const record = buildEngagementEventSubject(row)
   await archiveSignedDocument(tx, deps, draftReportLetter, {subjectId: id, record, on: onDay}, original)
