@@ -7,7 +7,7 @@ import type {Day} from '#thai'
 import type {Writer} from '../db/database.ts'
 import {isReadAccessEvent, type RecordedEvent} from '../trail/event.ts'
 import {findViolations, storeViolations} from './invariant.store.ts'
-import {type AnyInvariant, type FoundViolation, listViolationFields, selectWorsened} from './invariant.ts'
+import {type AnyInvariant, type FoundViolation, listViolationFields, selectWorsened, toProblems} from './invariant.ts'
 
 /** Rolls a transaction back so that it runs again. */
 export class RunAgain extends Error {}
@@ -66,7 +66,7 @@ export function createInvariantGuard({db, today, invariants, earlier, formFields
     !violation.asks && (!hasSignedPaper || violation.isDuplicate || findField(violation) !== undefined)
 
   function refuse(violations: readonly FoundViolation[]): void {
-    const problems = listDistinct(violations.map((each) => ({field: findField(each) ?? '', message: each.message})))
+    const problems = toProblems(violations, (each) => findField(each) ?? '')
     const [first, ...others] = problems
     if (problems.some(({field}) => field)) throw invalid(problems)
     if (first) throw new Refusal('conflict', first.message, others)

@@ -83,6 +83,20 @@ export function selectWorsened<V extends Violation & {invariant?: string; id?: s
   return after.filter((each) => Number(growth.get(keyOf(each))) > 0)
 }
 
+/** Turns violations into a form's errors. Of those with one message at one field, only the largest is shown. */
+export function toProblems<V extends Violation>(
+  violations: readonly V[],
+  fieldOf: (violation: V) => string,
+): Problem[] {
+  const alike = Map.groupBy(violations, (each) => {
+    const field = fieldOf(each)
+    return field ? `${field} ${each.message.key}` : JSON.stringify(each.message)
+  })
+  return [...alike.values()]
+    .map((group) => group.reduce((one, other) => ((other.size ?? 1) > (one.size ?? 1) ? other : one)))
+    .map((each) => ({field: fieldOf(each), message: each.message}))
+}
+
 /** Finds the first field of a violation whose value differs between two states, or else its first field. */
 function findChangedField(violation: Violation, after: unknown, before: unknown): string {
   const fields = listViolationFields(violation)
@@ -97,8 +111,11 @@ export function defineInvariant<State, S extends Subject>(invariant: Invariant<S
      * the other errors. `before` is the stored state, and is omitted for a new record.
      */
     listProblems: (today: Day, after: State, before?: State): Problem[] =>
-      selectWorsened(invariant.check(after, today), before ? invariant.check(before, today) : [])
-        .filter(({asks}) => !asks)
-        .map((each) => ({field: findChangedField(each, after, before), message: each.message})),
+      toProblems(
+        selectWorsened(invariant.check(after, today), before ? invariant.check(before, today) : []).filter(
+          ({asks}) => !asks,
+        ),
+        (each) => findChangedField(each, after, before),
+      ),
   }
 }

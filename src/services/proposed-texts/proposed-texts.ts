@@ -80,6 +80,14 @@ export function defineProposedTexts<T extends TableName, S extends Subject, V ex
   const toValues = (texts: readonly ProposedText[]) =>
     Object.fromEntries(texts.map(({part, value}) => [part, value])) as {[Part in keyof V]: V[Part] | null}
 
+  async function storeBases(tx: Tx, row: Row, texts: readonly ProposedText[]) {
+    for (const {part, value, isEdited, basis} of texts) {
+      const next = isEdited ? basis : toBasis(value)
+      if (next !== basis) await replaceBasis(tx.db, {texts: name, recordId: row.id, part}, next)
+    }
+    return toValues(texts)
+  }
+
   const findPathToReview = (row: Row, texts: readonly ProposedText[]) => {
     const changed = isOpen(row) && texts.find(({difference}) => difference)
     return changed ? declared.formPath(row, changed.part) : null
@@ -152,16 +160,20 @@ export function defineProposedTexts<T extends TableName, S extends Subject, V ex
 
     /**
      * Returns the values that the caller must write into the row as it is submitted. Those that nobody edited follow their
-     * source again if the record is reopened. A paper that `isSigned` already is never refused.
+     * source again if the record is reopened.
      * @throws Refusal conflict: the source of an edited text has changed
      */
-    async freeze(tx: Tx, deps: D, row: Row, {isSigned = false} = {}) {
+    async freeze(tx: Tx, deps: D, row: Row) {
       const texts = await read(deps, tx.db, row)
-      if (!isSigned) assertReviewed(row, texts)
-      for (const {part, value, isEdited, basis} of texts)
-        await replaceBasis(tx.db, {texts: name, recordId: row.id, part}, isEdited ? basis : toBasis(value))
-      return toValues(texts)
+      assertReviewed(row, texts)
+      return storeBases(tx, row, texts)
     },
+
+    /**
+     * Does what `freeze` does, but leaves differences unanswered instead of refusing. It serves a record whose columns
+     * always hold the resolved values.
+     */
+    snapshot: async (tx: Tx, deps: D, row: Row) => storeBases(tx, row, await read(deps, tx.db, row)),
   }
 }
 

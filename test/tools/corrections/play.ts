@@ -32,7 +32,11 @@ const corrections = new Set(
 
 export type Fault = {step: number; fault: string; after: string}
 
-export async function playCorrections(t: {teardown(close: () => Promise<void>): unknown}, seed: number, stepCount: number) {
+export async function playCorrections(
+  t: {teardown(close: () => Promise<void>): unknown},
+  seed: number,
+  stepCount: number,
+) {
   const deps = await createSeededTestDeps(t, exampleProvince)
   disablePermissionReplay(deps)
   const random = createStoryRandom(seed, 'corrections')

@@ -1,8 +1,7 @@
 // The editions of a charter or plan are approved in their order, and it is published and reviewed after its approval.
-import {defineInvariant} from '#core'
+import {type DatedStep, defineInvariant, listStepsOutOfOrder} from '#core'
 import {invalid} from '#lib'
 import type {Day} from '#thai'
-import {checkDateOrder, type DatedStep} from '../date-order.ts'
 import {loadAnnualPlanDates, loadCharterDates, loadLongTermPlanDates} from './approval-dates.store.ts'
 
 type Edition = {id: string; approvedOn: Day | null}
@@ -24,7 +23,7 @@ const checkEditions = (editions: Edition[], ownId?: string) =>
       const earlier = approved[at - 1]
       if (!earlier || (ownId && earlier.id !== ownId && later.id !== ownId)) return []
       const before = {...approval(earlier.approvedOn), id: earlier.id, label: 'audit.previousApprovedOn'}
-      return checkDateOrder(before, {...approval(later.approvedOn), id: later.id})
+      return listStepsOutOfOrder(before, {...approval(later.approvedOn), id: later.id})
     })
 
 export const charterDateOrder = defineInvariant({
@@ -43,7 +42,7 @@ export const charterDateOrder = defineInvariant({
         label: 'audit.charter.reviewedOn',
         fields: ['reviewedOn'],
       })),
-    ].flatMap((later) => checkDateOrder(approval(charter.approvedOn), later)),
+    ].flatMap((later) => listStepsOutOfOrder(approval(charter.approvedOn), later)),
   ],
 })
 
@@ -64,7 +63,7 @@ export const annualPlanDateOrder = defineInvariant({
   load: loadAnnualPlanDates,
   check: (plan: WithEditions & Published) => [
     ...checkEditions(plan.editions),
-    ...checkDateOrder(approval(plan.editions.find(({approvedOn}) => approvedOn)?.approvedOn), publication(plan)),
+    ...listStepsOutOfOrder(approval(plan.editions.find(({approvedOn}) => approvedOn)?.approvedOn), publication(plan)),
   ],
 })
 

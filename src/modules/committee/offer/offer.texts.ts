@@ -37,7 +37,7 @@ export type ItemTexts = Pick<AgendaItemTable, 'title' | 'background' | 'proposal
 
 /** Returns what to write into an item that is not sent yet: its edited texts, and today's proposals for the others. */
 export const resolveItemTexts = async (tx: Tx, deps: Deps, item: AgendaItemTable) =>
-  (await offeredItemTexts.freeze(tx, deps, item, {isSigned: true})) as Partial<ItemTexts>
+  (await offeredItemTexts.snapshot(tx, deps, item)) as Partial<ItemTexts>
 
 /** Stores what the typed texts of an item are based on, and returns the texts to write. */
 export async function saveItemTexts(

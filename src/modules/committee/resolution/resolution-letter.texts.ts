@@ -30,7 +30,7 @@ export const resolutionLetterTexts = defineProposedTexts({
 })
 
 const resolveText = async (tx: Tx, deps: Deps, letter: ResolutionLetterTable): Promise<string> =>
-  (await resolutionLetterTexts.freeze(tx, deps, letter, {isSigned: true})).text ?? letter.text
+  (await resolutionLetterTexts.snapshot(tx, deps, letter)).text ?? letter.text
 
 /** Stores what a letter's typed text is based on, and returns the text to write. */
 export async function saveLetterText(

@@ -153,7 +153,7 @@ export async function mergeAssessmentsIntoReport(
   const {rows: ticked, verdict: text, addressee, ...typed} = input
   const saved = await controlReportTexts.save(tx, deps, report, typed, answers)
   // A difference that the form could not show yet must not lose the typed text. It stops the submission instead.
-  const texts = await controlReportTexts.freeze(tx, deps, {...report, ...saved}, {isSigned: true})
+  const texts = await controlReportTexts.snapshot(tx, deps, {...report, ...saved})
   const empty = controlComponentsWithConclusion.filter((name) => !texts[name])
   if (empty.length > 0) throw invalid(empty.map((name) => buildFieldError(name, 'form.required')))
   const chosen = new Set(ticked)

@@ -17,7 +17,7 @@ type LetterTexts = Pick<ReferralTable, 'title' | 'what' | 'spot'>
 
 /** Stores the bases of a draft's texts, and returns the texts to write. A difference stays until somebody answers it. */
 const freezeTexts = async (tx: Tx, deps: Deps, draft: ReferralTable) =>
-  (await referralLetterTexts.freeze(tx, deps, draft, {isSigned: true})) as LetterTexts
+  (await referralLetterTexts.snapshot(tx, deps, draft)) as LetterTexts
 
 /**
  * Applies the answers to the differences that the form showed for `draft`, and stores the bases for the letter `id`.

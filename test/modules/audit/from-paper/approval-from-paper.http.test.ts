@@ -52,7 +52,7 @@ test('a paper approval without a scan or with impossible dates is rejected', asy
   const office = await setUpAuditUnitWithDraftPlan(t)
   const {plan, chief, agency, refused} = office
   const path = `${plan}/from-paper`
-  t.regex(await refused(path, {...paper, publishedOn: '1/9/2569'}, []), /โปรดแนบไฟล์สแกน.*วันที่ไม่เป็นไปตามลำดับ/s)
+  t.regex(await refused(path, {...paper, publishedOn: '1/9/2569'}, []), /โปรดแนบไฟล์สแกน.*ต้องไม่อยู่ก่อน/s)
   t.regex(await refused(path, {...paper, riskAssessedOn: '20/8/2570'}), /ยังไม่ถึงวันที่ที่ระบุ/)
   const road = await postAndAssertAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
   await postAndAssertAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))

@@ -61,7 +61,7 @@ export const ledgerFindingTexts = defineProposedTexts({
 
 /** Returns a draft's current texts, and marks those that nobody edited as following their source. */
 const settleTexts = async (tx: Tx, deps: Deps, finding: FindingTable) =>
-  (await ledgerFindingTexts.freeze(tx, deps, finding, {isSigned: true})) as Partial<Texts>
+  (await ledgerFindingTexts.snapshot(tx, deps, finding)) as Partial<Texts>
 
 /** Stores the basis of a draft's typed texts. @returns the texts to write into the finding */
 export async function saveLedgerFindingTexts(

@@ -1,6 +1,5 @@
-import {defineInvariant, readInBatches, type Violation} from '#core'
+import {type DatedStep, defineInvariant, listStepsOutOfOrder, readInBatches, type Violation} from '#core'
 import type {Day} from '#thai'
-import {checkDateOrder, type DatedStep} from '../../date-order.ts'
 import {dateColumnByState} from './correction.ts'
 import {listEngagementIdsOfRequests, loadEngagementDates} from './dated-rows.store.ts'
 import type {DistributionTable, EngagementTable} from './tables.ts'
@@ -43,8 +42,8 @@ function check(dates: EngagementDates, today: Day): Violation[] {
       .filter(isAhead)
       .map((name) => ({field: step(name).fields, key: name, message: {key: 'audit.problem.notYet'}})),
     // A programme may really have been approved late, which is left to the compliance rules.
-    ...checkDateOrder(...stepColumns.filter((name) => name !== 'programmeApprovedOn' && !isAhead(name)).map(step)),
-    ...checkDateOrder(step('programmeApprovedOn'), step('fieldworkEndedOn')).map((it) => ({
+    ...listStepsOutOfOrder(...stepColumns.filter((name) => name !== 'programmeApprovedOn' && !isAhead(name)).map(step)),
+    ...listStepsOutOfOrder(step('programmeApprovedOn'), step('fieldworkEndedOn')).map((it) => ({
       ...it,
       asks: true as const,
     })),
@@ -55,10 +54,10 @@ function check(dates: EngagementDates, today: Day): Violation[] {
       // Another agency's draft findings can be sent before those of the audited agency.
       const name = paper === 'draft-report' && letterId ? 'fieldworkEndedOn' : stepByPaper[paper]
       const sent = {id, day: sentOn, label: 'distribution.sentOn', fields: ['sentOn', 'onDay']}
-      return name ? checkDateOrder(step(name), sent) : []
+      return name ? listStepsOutOfOrder(step(name), sent) : []
     }),
     ...requests.flatMap(({id = '', askedOn, deliveredOn}) =>
-      checkDateOrder(
+      listStepsOutOfOrder(
         step('notifiedOn'),
         {id, day: askedOn, label: 'auditee.request.askedOn', fields: ['askedOn']},
         {day: deliveredOn, label: 'auditee.request.came', fields: ['deliveredOn']},
