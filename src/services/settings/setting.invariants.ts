@@ -42,7 +42,7 @@ function checkSetting({id, versions}: SettingState, today: Day): Violation[] {
     .filter((pair) => pair.includes(id))
     .flatMap(([period, limit]) => {
       const size = Math.max(...days.map((day) => Number(read(period, day)) - Number(read(limit, day))))
-      const values = {period: {key: settingFieldLabels(period).label}, limit: {key: settingFieldLabels(limit).label}}
+      const values = {period: settingFieldLabels(period).label, limit: settingFieldLabels(limit).label}
       return size > 0 ? {key: period, size, field: 'value', message: {key: 'setting.problem.overLimit', values}} : []
     })
 }

@@ -30,7 +30,7 @@ const corrections = new Set(
   Object.values(correctionRoutesByTable).flatMap((way) => (Array.isArray(way) ? way.map(withBraces) : [])),
 )
 
-export type Fault = {step: number; fault: string; after: string}
+type Fault = {step: number; fault: string; after: string}
 
 export async function playCorrections(
   t: {teardown(close: () => Promise<void>): unknown},

@@ -242,7 +242,7 @@ test('a program states the running total repaid, and the difference becomes a re
   const {deps, programs, register} = await openOffice(t)
   const path = `${findings}/${await register({toReturn: '1,000'})}`
   const send = (onDay: string, returned: number) =>
-    programs.unit.post(`${path}/follow-ups`, {onDay, words: 'ใบเสร็จ', returned})
+    programs.unit.post(`${path}/follow-ups`, {onDay, words: 'ใบเสร็จ', returned: String(returned)})
   for (const [onDay, total] of [
     ['2027-01-05', 300],
     ['2027-01-12', 800],
