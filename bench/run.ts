@@ -23,6 +23,7 @@ const measures = [
   'seals',
   'compliance',
   'import',
+  'invariants',
   'ledger',
   'schedule',
   'pack',
