@@ -96,7 +96,7 @@ test('the end of a unit’s appraiser cannot be moved into the term of the succe
   t.is((await end('15/2/2570')).status, 303)
 })
 
-test('the external party’s signature cannot be moved to after an amendment', async (t) => {
+test('an agreement from paper cannot be dated after its amendment', async (t) => {
   const {deps, agreement, send, page, provinceId, client} = await setUpHrOfficeForPaperEntry(t)
   const path = await agreement({fiscalYear: '2569', kind: 'ministry.province', unitId: provinceId})
   const signer = 'นายปลัด กระทรวงดี'

@@ -51,7 +51,10 @@ test('a stored future start of the records is reported until it is corrected', a
 test('a period cannot exceed the period that limits it, whichever of the two is changed', async (t) => {
   const {change} = await setUp(t)
   t.is((await change('sessions.absoluteHours', {value: '4'})).status, 303)
-  t.regex(extractFieldError(await change('sessions.idleHours', {value: '5'}), 'value'), /ต้องไม่ยาวกว่า/)
+  t.regex(
+    extractFieldError(await change('sessions.idleHours', {value: '5'}), 'value'),
+    /^“[ก-๙ ]+” ต้องไม่ยาวกว่า “[ก-๙ ]+”/,
+  )
   t.is((await change('sessions.idleHours', {value: '4'})).status, 303)
   t.is((await change('sessions.absoluteHours', {value: '3'})).status, 422)
   t.is((await change('audit.tort.rulingYears', {value: '11'})).status, 422)

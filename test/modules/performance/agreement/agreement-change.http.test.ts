@@ -150,10 +150,14 @@ test('an amendment of the province’s agreement takes effect once the ministry 
   const slip = {signer: 'นายปลัด มหาดไทย', doneOn: '2/4/2570', reason: 'พิมพ์ผิด'}
   t.is((await hr.client.post(first, {...slip, doneOn: '2/4/2571', version: await version()})).status, 422)
   t.is((await hr.client.post(first, {...slip, version: '1'})).status, 409)
+  await office.deps.db.updateTable('agreement').set({makerSignedOn: '2027-04-01'}).execute()
   await postWithCurrentVersion(t, hr.client, first, slip)
   t.regex(JSON.stringify((await readAgreementPage(hr, path)).facts[1]), /นายปลัด มหาดไทย.*2 เมษายน/)
   t.regex((await hr.client.get(`${path}/print?edition=1`)).text, /นายปลัด กระทรวง/)
-  await office.deps.db.updateTable('agreementChange').set({makerSignedOn: '2027-04-01'}).execute()
+  await office.deps.db.updateTable('agreementChange').set({makerSignedOn: '2027-04-02'}).execute()
+  await postWithCurrentVersion(t, hr.client, second, {...slip, signer: 'นายปลัด คนกลาง'})
+  const afterAmendment = {...slip, doneOn: '3/4/2570', version: await versionOf(hr.client, first)}
+  t.regex((await hr.client.post(first, afterAmendment)).text, /ต้องลงนามในวันเดียวกับหรือหลังฉบับก่อนหน้า/)
   await postWithCurrentVersion(t, hr.client, second, {...slip, signer: 'นายปลัด คนใหม่', doneOn: '3/4/2570'})
   t.regex((await hr.client.get(`${path}/print`)).text, /\(นายปลัด คนใหม่\).*3 เมษายน/)
   t.like((await readAgreementPage(hr, path)).editions, [{signedOn: '2027-04-03'}])

@@ -155,5 +155,5 @@ test('the original signature date can be corrected during and after an amendment
     {closedOn: '2027-01-25'},
   ])
   deps.clock.today = () => '2027-01-26'
-  t.regex((await redate('26/1/2570', '3')).text, /ต้องเป็นวันเดียวกับหรือก่อนวันที่ลงนามฉบับแก้ไข/)
+  t.regex((await redate('26/1/2570', '3')).text, /ต้องลงนามในวันเดียวกับหรือหลังฉบับก่อนหน้า/)
 })
