@@ -47,9 +47,9 @@ test('the findings list shows an external finding’s letter number, amounts and
   t.deepEqual([(await governor.client.get(scan.href)).status, (await head.client.get(scan.href)).status], [200, 404])
   const less = await auditor.client.post(
     `${finding}/correction`,
-    externalFindingInput(agency, {toReturn: '1,000', reason: 'ก', version: '2'}),
+    externalFindingInput(agency, {toReturn: '1,000', reason: 'ก', version: '3'}),
   )
-  t.regex(extractFormErrors(less.text), /ไม่น้อยกว่าจำนวนที่ส่งคืนแล้ว/)
+  t.regex(extractFormErrors(less.text), /ต้องไม่เกินจำนวนที่ต้องส่งคืน/)
   t.regex(
     (await auditor.client.get(`${finding}/print`)).text.replace(/<[^>]*>|\u200b/g, ''),
     /ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน/,
