@@ -2,7 +2,7 @@
 // closes the engagement.
 
 import type {Deps, Translate, Tx} from '#core'
-import {invalidField} from '#lib'
+import {invalid, invalidField} from '#lib'
 import {signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
@@ -10,6 +10,7 @@ import {field, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
+import {listFindingProblems} from '../../follow-up/finding/finding.invariants.ts'
 import {findings as findingRecords, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {closeFinding, verifyFinding} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
@@ -209,6 +210,12 @@ async function applyVerdict(
   const addsNothing =
     outcome === 'verified' && verifiedOn !== null && returned === null && !receiptOn && files.length === 0
   if (addsNothing) return closeFinding(tx, id, {words, unreturnedReason, version})
+  // The invariant is asked now, so that its errors appear together with those of the form's other actions.
+  const problems = await listFindingProblems(tx, id, (stored) => ({
+    acts: [...stored.acts, {id: '', day: onDay, field: 'onDay'}],
+    returned: (stored.returned ?? 0) + (returned ?? 0),
+  }))
+  if (problems.length > 0) throw invalid(problems)
   await verifyFinding(tx, id, {outcome, words, returned, receiptOn, onDay, version}, files)
   if (outcome === 'verified')
     await closeFinding(tx, id, {words, unreturnedReason, version: (await findingRecords.locked(tx, id, null)).version})
