@@ -69,7 +69,7 @@ test('a plan’s mistyped dates can be corrected, and its printed memorandum nev
   await record(`${plan}/from-paper`, {...paper, ...published})
   await record((await mark(plan, 'ประเมินความเสี่ยง')).correct, {doneOn: '2/8/2569', reason}, [])
   const {correct} = await mark(plan, 'อนุมัติ')
-  t.regex(await refused(correct, {...paperApprovalInput, doneOn: '29/9/2569', reason}, []), /ขั้นตอนถัดมา/)
+  t.regex(await refused(correct, {...paperApprovalInput, doneOn: '29/9/2569', reason}, []), /ต้องไม่อยู่ก่อน/)
   await office.deps.db.updateTable('planItem').set({what: 'ไม่เคยลงนาม'}).execute()
   await record(correct, {...paperApprovalInput, doneOn: '15/9/2569', reason}, [])
   t.like(await planRow(office), {approvedOn: '2026-09-15'})

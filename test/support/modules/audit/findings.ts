@@ -35,7 +35,8 @@ export const writeFixtureInTransaction = async (
   deps: Deps,
   act: (db: Writer, tx: Tx) => Promise<unknown>,
 ): Promise<void> =>
-  transact(deps, await consoleCaller(deps), async (tx) => {
+  // A fixture may hold a state that no form reaches today, such as a date in the future.
+  transact({...deps, invariants: []}, await consoleCaller(deps), async (tx) => {
     await act(tx.db, tx)
     tx.record({type: 'test.rows.made', subject: 'Unit', subjectId: newId()})
   })

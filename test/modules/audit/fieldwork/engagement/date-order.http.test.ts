@@ -28,7 +28,7 @@ test('the notice’s date cannot be corrected to after a request for documents',
   })
   const text = await correct({notifiedOn: '11/1/2570'}, 422)
   t.deepEqual(wrongFields({text}), ['notifiedOn'])
-  t.regex(text, /11 ม.ค. 2570[^<]*8 ม.ค. 2570/)
+  t.regex(text, /8 ม.ค. 2570[^<]*ต้องไม่อยู่ก่อน[^<]*11 ม.ค. 2570/)
   await correct({notifiedOn: '8/1/2570'})
 })
 

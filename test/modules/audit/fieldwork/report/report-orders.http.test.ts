@@ -153,6 +153,6 @@ test('the auditee sees a finding’s follow-up steps by date, its verification, 
   t.deepEqual([steps.at(-1).onDay, badge.label], ['2027-01-10', 'ผู้ตรวจสอบยืนยันผลแล้ว'])
   await close()
   t.regex(await pageText(head.client, '/audits'), /ยังไม่ยุติ 1 ข้อ.*เบิกซ้ำ.*ค้างส่งคืน 48,500/)
-  await resubmitForm(t, chief, `${second}/follow-ups`, {words: 'ใบเสร็จ', returned: '60,500', onDay: '15/1/2570'})
+  await resubmitForm(t, chief, `${second}/follow-ups`, {words: 'ใบเสร็จ', returned: '48,500', onDay: '15/1/2570'})
   t.notRegex(await pageText(head.client, '/audits'), /เบิกซ้ำ/)
 })
