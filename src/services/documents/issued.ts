@@ -129,9 +129,10 @@ export async function showIssuedDocument(
     }
     const unitId = author?.record.unitId
     if (isProposed && unitId) await noteCopyForSigning(ctx, deps, {template: form, subjectId}, unitId)
-    const printed = isProposed
-      ? []
-      : await notePrintedDraft(ctx, deps, {kind: form.name, subjectId}, drawn, {view: form.view, model: drawn.model})
+    const printed =
+      isProposed || since.some(({withholdsCleanCopy}) => withholdsCleanCopy)
+        ? []
+        : await notePrintedDraft(ctx, deps, {kind: form.name, subjectId}, drawn, {view: form.view, model: drawn.model})
     const mayEdit = author !== null && author.stage !== 'frozen'
     return sendDocument(ctx, deps, form.view, shown(drawn.model), {
       notes: [...since, ...(mayEdit ? printed : [])],

@@ -142,7 +142,8 @@ export async function sendDocument(
   {isDraft = false, approval, listActions, ...extras}: DraftExtras,
 ): Promise<void> {
   if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
-  const isClean = isCleanCopyRequested(ctx)
+  const hasCleanCopy = !extras.notes.some(({withholdsCleanCopy}) => withholdsCleanCopy)
+  const isClean = hasCleanCopy && isCleanCopyRequested(ctx)
   const copy: DocumentSource['copy'] = isDraft ? (isClean ? 'clean' : 'draft') : undefined
   const document = await layOutDocument({
     sheet: await renderWithStationery(deps, {view, model}),
@@ -155,7 +156,7 @@ export async function sendDocument(
     href: currentPathWithQuery(ctx, {copy: isClean ? null : 'clean'}),
   }
   const actions = [
-    ...(isDraft && document.hasSignatureLine ? [otherCopy] : []),
+    ...(isDraft && hasCleanCopy && document.hasSignatureLine ? [otherCopy] : []),
     ...(listActions?.(document.letters) ?? extras.actions ?? []),
   ]
   await sendPrintOrWordDocument(ctx, deps, document, model, {...extras, view, actions})

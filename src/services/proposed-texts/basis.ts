@@ -29,6 +29,8 @@ export type Difference = {
   removed: string[]
   /** The number of formerly proposed lines that are no longer proposed, and that the person had reworded or deleted. */
   rewordedCount: number
+  /** The text's lines that were never proposed. Those that replaced a proposed line are among them. */
+  own: string[]
 }
 
 export function findDifference(text: ProposedValue, basis: string, proposal: ProposedValue): Difference {
@@ -40,7 +42,12 @@ export function findDifference(text: ProposedValue, basis: string, proposal: Pro
   const select = (value: ProposedValue, hashes: Set<string>) =>
     splitLines(value).filter((line) => line.trim() && hashes.has(hashLine(line)))
   dropped.delete(hashLine(''))
-  return {added: select(proposal, fresh), removed: select(text, dropped), rewordedCount: dropped.difference(own).size}
+  return {
+    added: select(proposal, fresh),
+    removed: select(text, dropped),
+    rewordedCount: dropped.difference(own).size,
+    own: select(text, own.difference(former).difference(current)),
+  }
 }
 
 /** Applies the changes of a proposal to an edited text. Each new line follows the line that precedes it in the proposal. */

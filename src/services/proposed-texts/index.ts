@@ -3,6 +3,7 @@ import type {Module} from '#core'
 import {allUsersAudience} from '#services/tasks'
 import {createSourceListeners, listChangedSourceTasks} from './sent-texts.ts'
 
+export {listChangedSourceNotes} from './changed-source-note.ts'
 export {createFormProposals, readProposalAnswers} from './proposal.form.ts'
 export {defineProposedTexts, type ProposalAnswers} from './proposed-texts.ts'
 

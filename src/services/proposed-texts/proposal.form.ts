@@ -3,7 +3,7 @@ import type {Deps, Translate} from '#core'
 import {createObjectCache} from '#lib'
 import type {Lang} from '#thai'
 import type {Ctx, FormProposals} from '#web'
-import {type Difference, isBasis, type ProposedValue, toBasis} from './basis.ts'
+import {type Difference, findDifference, isBasis, type ProposedValue, toBasis} from './basis.ts'
 import type {ProposalAnswer, ProposalAnswers, ProposedTexts} from './proposed-texts.ts'
 
 const choices = ['take', 'apply', 'keep'] as const
@@ -26,7 +26,7 @@ export const readProposalAnswers = (ctx: Ctx, prefix = ''): ProposalAnswers =>
 export function describeDifference(
   {format}: Pick<ProposedTexts, 'format'>,
   part: string,
-  {added, removed, rewordedCount}: Difference,
+  {added, removed, rewordedCount, own}: Difference,
   t: Translate,
   lang: Lang,
 ): string[] {
@@ -34,7 +34,9 @@ export function describeDifference(
   return [
     ...added.map((line) => t('proposedText.added', toText(line))),
     ...removed.map((line) => t('proposedText.removed', toText(line))),
-    ...(rewordedCount > 0 ? [t('proposedText.reworded', {count: rewordedCount})] : []),
+    ...(rewordedCount > 0
+      ? [t('proposedText.reworded', {count: rewordedCount}), ...own.map((line) => t('proposedText.own', toText(line)))]
+      : []),
   ]
 }
 
@@ -65,7 +67,13 @@ export function createFormProposals<Row extends object, R extends object = Row>(
     async widgets(record, t, ctx) {
       const widgets = (await load(record, ctx)).map(({field, part, proposal, basis, difference, value}) => {
         const {shownBasis = toBasis(proposal), choice} = readAnswer(ctx, field)
-        const canApply = basis !== null && typeof value === 'string' && /\n/.test(value) && /\n/.test(`${proposal}`)
+        // A reworded line cannot be told from an added one, so it would stay beside the line that replaces it.
+        const canApply =
+          difference?.rewordedCount === 0 &&
+          basis !== null &&
+          typeof value === 'string' &&
+          /\n/.test(value) &&
+          /\n/.test(`${proposal}`)
         const offered = choices.filter((each) => each !== 'apply' || canApply)
         const shown = difference && {
           notes: describeDifference(texts, part, difference, t, ctx.state.lang),
@@ -80,9 +88,13 @@ export function createFormProposals<Row extends object, R extends object = Row>(
       return Object.fromEntries(widgets)
     },
     check: async (input, record, ctx) =>
-      (await load(record, ctx)).flatMap(({field, proposal, difference}) => {
+      (await load(record, ctx)).flatMap(({field, proposal, basis, difference}) => {
         const {shownBasis, choice} = readAnswer(ctx, field)
-        const isTaken = toBasis((input[field] ?? null) as ProposedValue) === toBasis(proposal)
+        // The input has no property for a field of a repeated row.
+        const typed = ((field in input ? input[field] : ctx.state.body[field]) ?? null) as ProposedValue
+        const isTaken = toBasis(typed) === toBasis(proposal)
+        if (choice === 'apply' && !isTaken && findDifference(typed, basis ?? '', proposal).rewordedCount > 0)
+          return [{field, message: {key: 'proposedText.cannotApply'}}]
         const isUnanswered = difference && shownBasis !== undefined && !choice && !isTaken
         return isUnanswered ? [{field, message: {key: 'proposedText.choose'}}] : []
       }),

@@ -109,6 +109,15 @@ test('an edit that began before the source changed is still compared with the so
   t.regex(String(await notes()), /1 บรรทัด/)
 })
 
+test('changes are not applied to a text in which a changed line was reworded', async (t) => {
+  const {client, path, write, save, notes} = await office(t)
+  await save({conclusion: 'หนึ่ง\nสอง ครั้ง'})
+  await write({monitoring: 'หนึ่ง\nสาม'})
+  t.notRegex((await client.get(path)).text, /value="apply"/)
+  t.regex(String(await notes()), /ข้อความที่เขียนเอง: สอง ครั้ง/)
+  t.regex(await save({'difference:conclusion': 'apply'}), /^422.*ระบบจึงปรับให้ไม่ได้/)
+})
+
 test('an emptied text stays empty, and a text from an earlier release counts as edited', async (t) => {
   const emptied = await office(t)
   await emptied.save({conclusion: ''})

@@ -5,6 +5,7 @@ import {notFound} from '#lib'
 import {showDocument, showIssuedDocument, signerNote} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
+import {listChangedSourceNotes} from '#services/proposed-texts'
 import {
   type Ctx,
   getPageViewerContext,
@@ -21,6 +22,7 @@ import {listUnsentMinutesLinks} from '../agenda/enclosure-check.ts'
 import {listUnreturnedCopies} from '../agenda/item-copy.store.ts'
 import {listItemIdsReceivedAfterEdition} from '../drafts.store.ts'
 import {listMinutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
+import {offeredItemTexts} from '../offer/offer.texts.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import {agendaTemplate, loadAgendaViewOptions} from './agenda.paper.ts'
 import {buildAttendanceSheet} from './attendance.paper.ts'
@@ -170,6 +172,12 @@ async function invitationWarnings(ctx: Ctx, deps: Deps, row: MeetingRow) {
   return [
     ...(today > values.last ? [signerNote(t, {key: 'meeting.noticeOver', values})] : []),
     ...unsent.map((link) => ({...link, forSigner: link.text})),
+    ...(await listChangedSourceNotes(
+      ctx,
+      deps,
+      offeredItemTexts,
+      items.filter(({sourceId}) => sourceId !== null),
+    )),
   ]
 }
 

@@ -8,7 +8,7 @@ import {
   signedDocumentPart,
   signerNote,
 } from '#services/documents'
-import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
+import {createFormProposals, listChangedSourceNotes, readProposalAnswers} from '#services/proposed-texts'
 import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {
   type Ctx,
@@ -138,6 +138,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
     ]
     const href = resolutionItemPath(resolution)
     const since = warnings.map((key) => (drafting ? signerNote(t, {key}, href) : {text: t(key), href}))
+    since.push(...(await listChangedSourceNotes(ctx, deps, resolutionLetterTexts, [letter])))
     const mark = resolution.secrecy === 'open' ? null : translator('th')(`agenda.secrecy.${resolution.secrecy}`)
     const secretTitle = formatSecretDocumentTitle(`แจ้งมติ ${letter.letter ?? 'ร่าง'}`, mark, resolution)
     await showIssuedDocument(ctx, deps, resolutionLetterTemplate, letter.id, {drafting, since, secretTitle})

@@ -1,8 +1,10 @@
 // The pages, documents and workbooks of the statement of compliance.
+
 import {type Deps, translator} from '#core'
 import {findExpectedSigner, offerRequestSigners} from '#services/approvals'
 import {showDocument, showDraftDocument, showIssuedDocument} from '#services/documents'
 import {loadTimeline, toHistoryViewModel} from '#services/history'
+import {listChangedSourceNotes} from '#services/proposed-texts'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
@@ -15,6 +17,7 @@ import {
 import {editionPage} from './edition.page.ts'
 import {editionRoutes} from './edition.routes.ts'
 import {statementEditions} from './edition.store.ts'
+import {statementTexts} from './edition.texts.ts'
 import {
   editionPath,
   emptyStatementCommentary,
@@ -108,6 +111,7 @@ async function printEdition(ctx: Ctx, deps: Deps, row: StatementEdition): Promis
   const since = [
     ...(later ? [{text: t('statement.replaced'), href: editionPath(later.id)}] : []),
     ...(differs ? [{text: t('statement.differs.title'), href: editionPath(id)}] : []),
+    ...(await listChangedSourceNotes(ctx, deps, statementTexts, [row])),
     ...(state === 'signed' ? [] : await offerRequestSigners(ctx, deps, toSign)),
   ]
   await showIssuedDocument(ctx, deps, statementDocument, id, {

@@ -3,7 +3,7 @@ import {type Action, can, type Reader, type Translate} from '#core'
 import {forbidden, notFound, pluckIds} from '#lib'
 import {offerRequestSigners, paperApprovalFields, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument, signerNote} from '#services/documents'
-import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
+import {createFormProposals, listChangedSourceNotes, readProposalAnswers} from '#services/proposed-texts'
 import {createSignerWidgets} from '#services/signatures'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
@@ -142,6 +142,8 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
       ...(state === 'void' || (drafting && review?.state === 'void') ? [signerNote(t, {key: 'control.voided'})] : []),
       ...(await buildUnverifiedWordingWarnings(db, t, drafting)),
     ]
+    if (sheet !== controlReportPrintTemplates[6])
+      since.push(...(await listChangedSourceNotes(ctx, deps, controlReportTexts, [report])))
     const toSign = {matter: controlApprovalTypes.certificate, subjectId: report.id, unitId: report.unitId}
     if (drafting && sheet !== controlReportPrintTemplates[6])
       since.push(...(await offerRequestSigners(ctx, deps, toSign)))

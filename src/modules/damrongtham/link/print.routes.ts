@@ -1,4 +1,5 @@
 // The print pages of a Service Link letter and of its reminders.
+
 import {can, type Deps, recordReadAccess} from '#core'
 import {notFound} from '#lib'
 import {listRecordDecisions} from '#services/approvals'
@@ -13,6 +14,7 @@ import {
   signerNote,
 } from '#services/documents'
 import {filesOfRecord} from '#services/files'
+import {listChangedSourceNotes} from '#services/proposed-texts'
 import {type Ctx, parseQueryParams, translatorFor} from '#web'
 import type {MatterTable} from '../matter/tables.ts'
 import {hasRevealedInformant, loadInformantDetails} from './informant.ts'
@@ -23,6 +25,7 @@ import {
   referralReminderTemplate,
   requireReferralLetterEditor,
 } from './letter.paper.ts'
+import {referralLetterTexts} from './letter.texts.ts'
 import {listReferralEnclosures} from './link.page.ts'
 import {listReferralEntries, loadReferralOriginalMatter, referralEntity} from './link.store.ts'
 import {
@@ -72,6 +75,7 @@ export async function showReferralLetter(ctx: Ctx, deps: Deps): Promise<void> {
   since.push(...(await restrictedScanNotes(ctx, deps, link)))
   if (isDraftReferral(link) && (await buildReferralSignatureLines(deps, deps.db, link)).lacksDelegation)
     since.push(signerNote(t, {key: 'link.noDelegation'}))
+  since.push(...(await listChangedSourceNotes(ctx, deps, referralLetterTexts, [link])))
   const fill = {...informant, ...referralPlaceholderValues(link)}
   await showArchivedOrRedacted(ctx, deps, link, {template: referralLetterTemplate, id: link.id, fill, since})
 }

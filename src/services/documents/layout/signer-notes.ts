@@ -8,6 +8,8 @@ export type DocumentNote = {
   href: string | null
   /** The Thai text to print on the document for its signer. Omit it if the note is only shown on screen. */
   forSigner?: string
+  /** Set if the draft must not be signed as it is. It then has no copy without the draft mark. */
+  withholdsCleanCopy?: true
 }
 
 /**

@@ -16,7 +16,7 @@ import {
   showIssuedDocument,
   signerNote,
 } from '#services/documents'
-import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
+import {createFormProposals, listChangedSourceNotes, readProposalAnswers} from '#services/proposed-texts'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
@@ -30,6 +30,7 @@ import {
   translatorFor,
 } from '#web'
 import {agenciesById, agencyOptions, listAuditableAgencies} from '../../agencies.ts'
+import {ledgerFindingTexts} from '../../analytics/analysis/ledger-finding.texts.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {buildFindingChangedSinceNote} from '../../follow-up/finding/edition/edition.text.ts'
@@ -287,7 +288,9 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     papers: await listApprovalRequestSummaries(db, 'Engagement', engagement.id),
     since: await listChangesSinceReport(db, engagement, translatorFor(ctx)),
   }
-  show(ctx, deps, 'audit/report/show', engagementReportPage(read, getPageViewerContext(ctx, deps)))
+  const page = engagementReportPage(read, getPageViewerContext(ctx, deps))
+  const review = page.write ? await findTextToReview(deps, latest) : null
+  show(ctx, deps, 'audit/report/show', {...page, changedSource: review?.location ?? null})
 }
 
 /** Shows the printable report: the current version, or an earlier version as it was submitted. */
@@ -310,6 +313,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
         today,
       )
       since.push(...blocks.map(({message, href}) => signerNote(translatorFor(ctx), message, href)))
+      since.push(...(await listChangedSourceNotes(ctx, deps, {findFormToReview: findTextToReview}, [latest])))
     }
     return showIssuedDocument(ctx, deps, engagementReportMemo, engagement.id, {withSeal: true, drafting, since})
   }
@@ -331,6 +335,7 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
     .map((each) => buildFindingChangedSinceNote(each, t))
   const drafting = isDraftLetterUnsent(letter)
   if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', engagement.id)))
+  if (drafting) since.push(...(await listChangedSourceNotes(ctx, deps, ledgerFindingTexts, letter.findings)))
   await showIssuedDocument(ctx, deps, draftReportLetter, about, {since, drafting})
 }
 

@@ -56,6 +56,9 @@ test('an edited summary and edited orders show their differences, and block the 
   t.is((await chief.client.get(`${report}/proposal`)).location, `${report}/edit`)
   t.regex(await fetchPageText(chief, `${address}/reporting`), /30 มิถุนายน/)
   t.regex(await save(), /^422/)
+  t.is((await page()).changedSource, `${report}/edit`)
+  const printClean = () => fetchPageText(chief, `${report}/print?copy=clean`)
+  t.regex(await printClean(), /\(ร่าง\).*ยังไม่ควรลงนาม/)
 
   const [kept, withdrawn] = (await page()).orders
   for (const [path, typed] of [
@@ -66,6 +69,7 @@ test('an edited summary and edited orders show their differences, and block the 
     t.is((await chief.client.get(`${report}/proposal`)).location, path)
     t.is(await (await openRenderedForm(chief.client, path)).submit(typed), 'saved')
   }
+  t.notRegex(await printClean(), /\(ร่าง\)|ยังไม่ควรลงนาม/)
   await sendsUp()
   const sent = await page()
   t.is(sent.summary, 'ภาพรวมพอใช้\nมีข้อตรวจพบ 1 เรื่อง ดังนี้\n1. ขาดใบสำคัญ')
