@@ -66,6 +66,7 @@ export const nightlyJobKinds = [
   'files.forget',
   'jobs.forget',
   'mail.forget',
+  'texts.forget',
   'traffic.forget',
   'personnel.forget-imports',
   'personnel.take-effect',

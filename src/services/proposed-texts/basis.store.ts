@@ -60,6 +60,21 @@ export const listOutdatedRecords = cached((db) =>
   db.selectFrom('textBasis').select(['texts', 'recordId']).distinct().where('isOutdated', '=', 1).execute(),
 )
 
+/** Deletes the bases of texts whose record has been removed. */
+export const deleteOrphanedBases = (db: Writer, {name, table}: {name: string; table: TableName}) =>
+  db
+    .deleteFrom('textBasis')
+    .where('texts', '=', name)
+    .where(
+      'recordId',
+      'not in',
+      asUntypedDatabase(db)
+        .selectFrom(table as 'any')
+        .select('id')
+        .$castTo<{id: string}>(),
+    )
+    .execute()
+
 type Owned = {table: TableName; record: Subject; editedBy: string}
 
 /** Loads records by ID. With `ability`, it loads only those whose texts the user may edit. */

@@ -149,7 +149,8 @@ export function defineProposedTexts<T extends TableName, S extends Subject, V ex
     /** The `elsewhere` of a form that submits the record: it first leads to the differences that nobody has answered. */
     async findFormToReview(deps: Deps & D, row: Row): Promise<{location: string; flash: Message} | null> {
       const location = isOpen(row) && findPathToReview(row, await read(deps, deps.db, row))
-      return location ? {location, flash: {key: 'proposedText.reviewFirst'}} : null
+      const flash = {key: 'proposedText.reviewFirst', isWarning: true}
+      return location ? {location, flash} : null
     },
 
     /**

@@ -11,7 +11,10 @@ const flashCookie = 'mukda_said'
  */
 const savedCookie = 'mukda_saved'
 
-export const setFlash = (ctx: Ctx, message?: Message): unknown =>
+/** `isWarning` marks a message that says why the person was sent to a page, and not that something was saved. */
+type Flash = Message & {isWarning?: true}
+
+export const setFlash = (ctx: Ctx, message?: Flash): unknown =>
   message
     ? ctx.cookies.set(flashCookie, Buffer.from(JSON.stringify(message)).toString('base64url'), {sameSite: 'lax'})
     : ctx.cookies.set(savedCookie, 'yes', {sameSite: 'lax'})
@@ -37,14 +40,14 @@ export function consumeFormSavedCookie(ctx: Ctx): boolean {
  * Reads and translates the one-time (flash) message from its cookie. The cookie is cleared, so that the message appears
  * only once.
  */
-export function takeFlash(ctx: Ctx): string | null {
+export function takeFlash(ctx: Ctx): {flash: string | null; isFlashWarning?: true} {
   const cookie = ctx.cookies.get(flashCookie)
-  if (!cookie) return null
+  if (!cookie) return {flash: null}
   ctx.cookies.set(flashCookie, null)
   try {
-    const {key, values} = JSON.parse(Buffer.from(cookie, 'base64url').toString()) as Message
-    return translator(ctx.state.lang)(key, values)
+    const {key, values, isWarning} = JSON.parse(Buffer.from(cookie, 'base64url').toString()) as Flash
+    return {flash: translator(ctx.state.lang)(key, values), ...(isWarning && {isFlashWarning: true})}
   } catch {
-    return null
+    return {flash: null}
   }
 }

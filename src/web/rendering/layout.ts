@@ -43,7 +43,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
     saved: consumeFormSavedCookie(ctx),
     formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? currentPageUrl(ctx) : null,
     maxTextMegabytes: textLimitsOf(ctx.state).bytes / 2 ** 20,
-    flash: takeFlash(ctx),
+    ...takeFlash(ctx),
     nextTask: nextTask
       ? {
           label: t(nextTask.label.key, nextTask.label.values),

@@ -3,6 +3,7 @@ import {modules} from '#app/modules.ts'
 import {type Module, rowById, transact} from '#core'
 import {orNotFound} from '#lib'
 import {controlReports} from '#modules/control/report/report.store.ts'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {createFormProposals, defineProposedTexts, readProposalAnswers} from '#services/proposed-texts'
 import {collectTasks} from '#services/tasks'
 import {createRecordByIdLoader, field, formGroup} from '#web'
@@ -60,6 +61,7 @@ async function office(t: ExecutionContext) {
   }
   const open = () => openRenderedForm(client, path)
   return {
+    deps,
     client,
     auditor,
     path,
@@ -93,7 +95,13 @@ for (const [choice, expected] of [
     t.is(await notes(), undefined)
     await write({monitoring: 'หนึ่ง\nสาม'})
     t.deepEqual(await notes(), ['ข้อมูลต้นทางปัจจุบัน: สาม', 'ไม่มีในข้อมูลต้นทาง: สอง'])
-    t.is((await client.get(`${path}/send`)).status, 303)
+    const sentOn = await client.get(`${path}/send`)
+    t.is(sentOn.location, path)
+    const cookie = `${client.cookie}; ${sentOn.headers
+      .getSetCookie()
+      .map((each) => each.split(';')[0])
+      .join('; ')}`
+    t.regex((await client.as(cookie).get(path)).text, /class="notice tone-attention"(?:(?!<\/(p|div)>).)*บันทึกก่อนเสนอ/s)
     t.is(await send(), 409)
     t.regex(await save(), /^422/)
     t.is(await save({'difference:conclusion': choice}), 'saved')
@@ -145,4 +153,17 @@ test('a sent text stays, its owner is told once of each change, and it follows a
   t.is((await listTasks()).length, 1)
   await write({state: 'collecting'})
   t.deepEqual([await shown(), await listTasks()], ['สี่', []])
+})
+
+test('the nightly job deletes the bases of a removed record, and keeps the others', async (t) => {
+  const {deps, save} = await office(t)
+  await save({conclusion: 'เขียนเอง'})
+  async function countAfterNight() {
+    await scheduleJob(deps.db, {kind: 'texts.forget'})
+    await runJobs(deps)
+    return (await deps.db.selectFrom('textBasis').selectAll().execute()).length
+  }
+  t.is(await countAfterNight(), 1)
+  await deps.db.deleteFrom('controlReport').execute()
+  t.is(await countAfterNight(), 0)
 })
