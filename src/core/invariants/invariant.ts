@@ -48,6 +48,8 @@ export type Invariant<State = never, S extends Subject = Subject> = Records & {
   record: S
   /** Whoever may perform this action on a record gets the task to correct a stored violation. */
   correctedBy: NoInfer<Action<S>>
+  /** Whether the user may correct any record, if a permission on another subject can allow that too. */
+  mayCorrectSome?(ability: Ability): boolean
   /** Selects the records that the user may correct, if the ability's conditions on the row alone do not decide that. */
   selectCorrectable?(db: Reader, ability: Ability, ids: string[]): {execute(): Promise<{id: string}[]>}
   /** The page that the task opens. The default is the record's page. */
@@ -62,7 +64,10 @@ export type Invariant<State = never, S extends Subject = Subject> = Records & {
 }
 
 export type AnyInvariant = Records &
-  Pick<Invariant, 'name' | 'record' | 'selectCorrectable' | 'href' | 'touchedBy' | 'revealedBy' | 'check'> & {
+  Pick<
+    Invariant,
+    'name' | 'record' | 'mayCorrectSome' | 'selectCorrectable' | 'href' | 'touchedBy' | 'revealedBy' | 'check'
+  > & {
     correctedBy: string
     load?(db: Reader, ids: string[], context?: InvariantLoadContext): Promise<readonly {id: string}[]>
   }

@@ -44,8 +44,8 @@ export const listCurrentViolations = cached(async (db, invariants: readonly AnyI
   return found
 })
 
-export const mayCorrectSome = (ability: Ability, {correctedBy, record}: AnyInvariant): boolean =>
-  canSome<Subject>(ability, correctedBy as Action, record)
+export const mayCorrectSome = (ability: Ability, invariant: AnyInvariant): boolean =>
+  invariant.mayCorrectSome?.(ability) ?? canSome<Subject>(ability, invariant.correctedBy as Action, invariant.record)
 
 export async function selectCorrectableIds(db: Reader, ability: Ability, invariant: AnyInvariant, ids: string[]) {
   const {table, record, correctedBy} = invariant
