@@ -4,8 +4,8 @@ import type {Client} from '../../support/app.ts'
 import {postDocketCorrection} from '../../support/modules/integrity/docket-corrections.ts'
 import {listInvalidFields, setUpComplaintCaseOffice} from '../../support/modules/integrity/dockets.ts'
 
-test('a stored docket with a step before its receipt becomes a task for its case manager, and never for the accused', async (t) => {
-  const {deps, docket, colleague, head} = await setUpComplaintCaseOffice(t)
+test('a stored docket with a step before its receipt becomes a task for its case manager and assigned officer, and never for the accused', async (t) => {
+  const {deps, docket, colleague, head, officer} = await setUpComplaintCaseOffice(t)
   const accusedHead = await colleague('สมยศ ถูกร้อง', ['hr-head'])
   const {id, address, put} = await docket({}, [accusedHead])
   await put('added', {}, '2026-10-05')
@@ -13,7 +13,8 @@ test('a stored docket with a step before its receipt becomes a task for its case
   await scheduleJob(deps.db, {kind: 'invariants.check-all'})
   await runJobs(deps)
   const hasTask = async (who: Client) => /ต้องไม่อยู่ก่อน/.test((await who.get('/')).text)
-  t.deepEqual([await hasTask(head), await hasTask(accusedHead)], [true, false])
+  const unassigned = await colleague('วิชัย งานอื่น', ['hr-officer'])
+  t.deepEqual(await Promise.all([head, officer, accusedHead, unassigned].map(hasTask)), [true, true, false, false])
 
   const correct = (receivedOn: string) => postDocketCorrection(head, `${address}/correction`, {receivedOn})
   t.deepEqual(listInvalidFields(await correct('12/10/2569')), ['receivedOn'])

@@ -6,7 +6,7 @@ import {type Calendar, type Day, daysBetween} from '#thai'
 import {reconstructDocketBeforeStep} from '../correction/dependencies.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {getEarliestStepDate} from '../step/backdating.ts'
-import {selectAccessibleDockets} from './access.store.ts'
+import {canAccessSomeDocket, selectAccessibleDockets} from './access.store.ts'
 import {listUndestroyedDockets, loadDossiers} from './docket.store.ts'
 import {docketSubject} from './docket.ts'
 import type {DocketStep, Dossier} from './dossier.ts'
@@ -63,6 +63,7 @@ export const docketDateOrder = defineInvariant({
   record: docketSubject,
   table: 'docket',
   correctedBy: 'edit',
+  mayCorrectSome: (ability) => canAccessSomeDocket(ability, 'edit'),
   selectCorrectable: (db, ability, ids) =>
     selectAccessibleDockets(db, ability, 'edit').select('docket.id').where('docket.id', 'in', ids),
   async load(db, ids) {
