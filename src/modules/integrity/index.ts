@@ -25,6 +25,7 @@ import {giftsRuleSubject} from './gift/rule-subject.ts'
 import {giftDeadlines, undatedGiftTasks} from './gift/tasks.ts'
 import {syncInquiryMembersNightly} from './inquiry/member-sync.ts'
 import {findGiftOrInterestConflicts} from './interest/conflicts.ts'
+import {postChangeDateOrder} from './interest/interest.invariants.ts'
 import {interestsPanel} from './interest/interest.panel.ts'
 import {interests, postChanges} from './interest/interest.store.ts'
 import {interestDeclarationTasks, postChangeDeadlines} from './interest/interest.tasks.ts'
@@ -134,7 +135,7 @@ export const integrity: Module = {
     createSubcommissionSyncListener(deps),
     {hears: ['Order'], listen: syncPostChangesWithOrders},
   ],
-  invariants: [docketDateOrder, giftInvariant],
+  invariants: [docketDateOrder, giftInvariant, postChangeDateOrder],
   healthChecks: {cases: docketReadersHealthCheck},
   async start({db}) {
     // The chief auditor is now the fallback case manager, but was not in earlier releases. Schedule a job that decides,

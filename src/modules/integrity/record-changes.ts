@@ -41,16 +41,9 @@ export function requireStateAllowsChange<R>({isOpen}: {isOpen(row: R): boolean},
   return row
 }
 
-/** Validates that the date of an action is neither in the future nor before `earliest`. */
-export function validatePastActionDate(
-  field: string,
-  day: Day | null | undefined,
-  today: Day,
-  earliest?: Day | null,
-): Problem[] {
-  if (!day) return []
-  if (day > today) return [buildFieldError(field, 'gift.problem.notYet')]
-  return earliest && day < earliest ? [buildFieldError(field, 'gift.problem.tooEarly', {day: earliest})] : []
+/** Validates that the date of an action is not in the future. */
+export function validatePastActionDate(field: string, day: Day | null | undefined, today: Day): Problem[] {
+  return day && day > today ? [buildFieldError(field, 'gift.problem.notYet')] : []
 }
 
 /** Converts a record's values to label-and-value rows for the `facts` template. Empty values get no row. */

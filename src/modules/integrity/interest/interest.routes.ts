@@ -27,6 +27,7 @@ import {giftTabs} from '../gift/gift.page.ts'
 import {loadGiftLaw} from '../gift/law.ts'
 import {requireStateAllowsChange, validatePastActionDate} from '../record-changes.ts'
 import * as act from './interest.actions.ts'
+import {postChangeDateOrder} from './interest.invariants.ts'
 import {buildPostChangeBadge, interestsCard, postChangeListPage, postChangePage} from './interest.page.ts'
 import {interests, listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
@@ -165,6 +166,14 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
       lead: `${change.name} ${change.postTaken ?? change.postLeft} · ${t(`postChange.form.${name}.lead`)}`,
     }),
   })
+  const checkDates = (
+    input: {[Name in 'declaredOn' | 'naccToldOn']?: string | null | undefined},
+    change: PostChangeTable,
+  ) => [
+    ...validatePastActionDate('declaredOn', input.declaredOn, deps.clock.today()),
+    ...validatePastActionDate('naccToldOn', input.naccToldOn, deps.clock.today()),
+    ...postChangeDateOrder.listProblems(deps.clock.today(), {...change, ...input}, change),
+  ]
   form('declaration', {
     ...step('declaration'),
     fields: {
@@ -174,8 +183,7 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
     },
     adapt: (change, {state}) =>
       can(state.caller.ability, 'correct', postChangeSubject, change) ? {} : {declaredOn: null},
-    check: (input, {orderedOn}) =>
-      validatePastActionDate('declaredOn', input.declaredOn, deps.clock.today(), orderedOn),
+    check: checkDates,
     async widgets(change) {
       const parties = (await act.listCurrentInterestParties(deps.db, change)).join(', ')
       return {affirmed: {label: `postChange.affirm.${parties ? 'these' : 'none'}`, values: {parties}}}
@@ -187,8 +195,7 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
     ...step('notice'),
     fields: act.naccNoticeFields,
     suggest: () => ({naccToldOn: deps.clock.today()}),
-    check: ({naccToldOn}, {orderedOn}) =>
-      validatePastActionDate('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
+    check: checkDates,
     run: (tx, {id}, input, {version}) => act.recordNaccNotice(tx, id, {...input, version}),
   })
   for (const name of ['waiver', 'revival'] as const)
@@ -208,10 +215,9 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
     }),
     widgets: async ({id}, t) => ({wrongScans: buildScanOptions(await listFileViews(deps, postChangeSubject, id, t))}),
     page: ({id, name}) => ({above: [{label: name, href: postChangePath(id)}]}),
-    check: ({declaredOn, naccToldOn, naccLetter}, {orderedOn}) => [
-      ...validatePastActionDate('declaredOn', declaredOn, deps.clock.today(), orderedOn),
-      ...validatePastActionDate('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
-      ...(naccToldOn && naccLetter === null ? [buildFieldError('naccLetter', 'form.required')] : []),
+    check: (input, change) => [
+      ...checkDates(input, change),
+      ...(input.naccToldOn && input.naccLetter === null ? [buildFieldError('naccLetter', 'form.required')] : []),
     ],
   })
 }

@@ -249,3 +249,18 @@ test('HR staff can backdate and correct declarations of interest, except their o
   t.is(own.declaredOn, '2027-01-15')
   t.is(await submitWithReason(officer, `/integrity/interests/${own.id}/correction`), 403)
 })
+
+test('correcting an order’s date to after the notice to the anti-corruption commission gives HR a task', async (t) => {
+  const {colleague, head, officer, order, listed} = await orderOffice(t)
+  const id = await order({kind: 'promote'}, orderLineInput((await colleague('ก้าว หน้าดี')).officialId, director))
+  const [{href}] = await listed()
+  const notify = (naccToldOn: string) =>
+    officer.postJson(`${href}/notice`, {naccLetter: 'มห 1', naccToldOn, version: 1})
+  t.deepEqual(listInvalidFields(await notify('4/1/2570')), ['naccToldOn'])
+  t.is((await notify('6/1/2570')).status, 200)
+  t.is(await submitWithReason(head, `/personnel/orders/${id}/correction`, {orderedOn: '8/1/2570'}), 303)
+  const hasTask = async () => /ต้องไม่อยู่ก่อน/.test((await officer.get('/')).text)
+  t.true(await hasTask())
+  t.is(await submitWithReason(officer, `${href}/correction`, {naccToldOn: '8/1/2570'}), 303)
+  t.false(await hasTask())
+})
