@@ -94,3 +94,36 @@ test('a letter that explains a delay cannot be corrected to after the date that 
   t.deepEqual(await listRejectedCorrectionFields(officer, path, {...letter, explainedOn: '25/12/2569'}), ['expectedOn'])
   await submitAndConfirm(t, officer, path, {...letter, explainedOn: '23/12/2569'})
 })
+
+test('no correction puts a delay letter before the due date, or a return before the missing documents were due', async (t) => {
+  const {officer, deps} = await office(t)
+  const manual = {title: 'ค้าของเก่า', agency: 'ปกครอง', steps: 'ยื่น', papers: 'คำขอ\nแผนที่', days: '15', fee: '0'}
+  const {location} = await officer.post(`${manualsPath}/new`, manual)
+  const request = {
+    applicant: 'นายคำพอง',
+    contact: '089',
+    papers: 'คำขอ',
+    receivedOn: '1/12/2569',
+    supplyBy: '8/12/2569',
+  }
+  const receive = async () => (await officer.post(`${location}/request`, request)).location ?? ''
+  const rejected = (path: string, fields: Record<string, string>) => listRejectedCorrectionFields(officer, path, fields)
+
+  const returned = await receive()
+  t.deepEqual(await rejected(`${returned}/return`, {decidedOn: '8/12/2569'}), ['decidedOn'])
+  await submitAndConfirm(t, officer, `${returned}/return`, {decidedOn: '10/12/2569'})
+  const ended = {...request, decidedOn: '10/12/2569', toldOn: '10/12/2569'}
+  t.deepEqual(await rejected(`${returned}/correction`, {...ended, supplyBy: '10/12/2569'}), ['supplyBy'])
+  await submitAndConfirm(t, officer, `${returned}/correction`, {...ended, supplyBy: '9/12/2569'})
+
+  const delayed = await receive()
+  await submitAndConfirm(t, officer, `${delayed}/papers`, {brought: 'แผนที่', broughtOn: '4/12/2569'})
+  t.deepEqual(await rejected(`${delayed}/delay`, {why: 'รอ', explainedOn: '18/12/2569'}), ['explainedOn'])
+  await submitAndConfirm(t, officer, `${delayed}/delay`, {why: 'รอ', explainedOn: '22/12/2569'})
+  const [delay] = await listPermitDelays(deps.db, delayed.split('/').slice(-1))
+  t.deepEqual(await rejected(`${delayed}/delays/${delay?.id}/correction`, {why: 'รอ', explainedOn: '18/12/2569'}), [
+    'explainedOn',
+  ])
+  t.deepEqual(await rejected(`${delayed}/correction`, {...request, completeOn: '8/12/2569'}), ['completeOn'])
+  await submitAndConfirm(t, officer, `${delayed}/correction`, {...request, completeOn: '7/12/2569'})
+})

@@ -14,7 +14,7 @@ import {
   type ServiceCounterDocumentPart,
   serviceCounterPrintViewName,
 } from '../counter/paper.ts'
-import {assertNotSignedBefore, letterNumberingReason} from '../letters/numbering.ts'
+import {letterNumberingReason} from '../letters/numbering.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {
   listPermitDelays,
@@ -176,7 +176,6 @@ const delayTemplate: DocumentTemplate = {
       null,
     )
     const delay = orNotFound((await listPermitDelays(tx.db, [request.id])).find((each) => each.id === id))
-    assertNotSignedBefore(request.dueOn, signedOn)
     const changes = {letter, secondLetter, explainedOn: signedOn}
     await permitDelays.change(tx, delay, changes, 'corrected', {unitId: request.unitId, reason})
     await permitRequests.update(tx, request, {})

@@ -123,7 +123,8 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     }),
     check: (input, {it}) => [
       ...validateNotInFuture(input, ['receivedOn', 'completeOn', 'decidedOn', 'toldOn'], it.today),
-      ...listPermitDateProblems(input, it),
+      // The action calculates the due date again, and only then can it be compared.
+      ...listPermitDateProblems({...input, dueOn: null}, it),
       ...(it.request.decision === 'refused' && input.grounds === null
         ? [buildFieldError('grounds', 'permission.problem.grounds')]
         : []),

@@ -65,7 +65,7 @@ const delayStep = step({
   fields: ({request, today}) => ({
     why: longTextField({}),
     expectedOn: optionalBoundedDateField(request.dueOn, null),
-    explainedOn: boundedActionDateField(request.dueOn, today),
+    explainedOn: boundedActionDateField(null, today),
     roundCountsFrom: recurringDutyRoundField,
     letter: counterLetterNumberField,
     secondLetter: secondLetterNumberField,
@@ -123,12 +123,13 @@ const notificationStep = step({
 const returnStep = step({
   offered: ({request: {state, supplyBy}, today}) =>
     state === 'incomplete' && supplyBy !== null && supplyBy < today && 'next',
-  fields: ({request: {supplyBy}, today}) => ({
+  fields: ({today}) => ({
     letter: counterLetterNumberField,
-    decidedOn: optionalBoundedActionDateField(supplyBy && addDays(supplyBy, 1), today),
+    decidedOn: optionalBoundedActionDateField(null, today),
     signer: optionalSignerField,
   }),
   letter: {template: permitTemplates.result.name, day: 'decidedOn'},
+  check: ({decidedOn}, it) => listPermitDateProblems({decidedOn, decision: 'returned'}, it),
   async take(tx, deps, {request}, {signer, ...input}) {
     const decidedOn = input.decidedOn ?? tx.today
     const ended = {state: 'ended', decision: 'returned', decidedOn, toldOn: decidedOn} as const
