@@ -1,7 +1,15 @@
 // Proposes a difficult matter to a committee. The petitioner's own text could identify them, so the committee receives
 // only the topic, the subdistrict and an officer's summary of the facts.
 
-import {type ActorAccessListLoader, type ActorLinks, canSome, type DefineAbilities, hasRole, type Listener} from '#core'
+import {
+  type ActorAccessListLoader,
+  type ActorLinks,
+  canSome,
+  type DefineAbilities,
+  hasRole,
+  type Listener,
+  rowById,
+} from '#core'
 import {pluckIds} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import type {AgendaProposalKind} from '#services/agenda-offers'
@@ -46,6 +54,8 @@ export const matterAgendaProposalKind: AgendaProposalKind = {
     }))
   },
   concerned: listMatterParties,
+  // The main matter is processed on behalf of a joined one.
+  isAbandoned: async (db, id) => (await rowById(db, 'matter', id))?.state === 'joined',
   // The people concerned by a joined matter count too.
   concernedDependsOn: [matterSubject],
   note: {

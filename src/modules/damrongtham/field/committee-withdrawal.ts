@@ -1,4 +1,4 @@
-import type {Tx} from '#core'
+import type {Reader, Tx} from '#core'
 import {listOfferedMatters, makeMatterSecret, withdrawOfferedMatter} from '#modules/committee'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -30,3 +30,9 @@ export async function makeMatterAgendaItemsConfidential(tx: Tx, id: string): Pro
   for (const subject of matterAgendaProposalSubjects)
     for (const offered of await listOfferedMatters(tx.db, subject, [id])) await makeMatterSecret(tx, offered)
 }
+
+/** Whether a matter waits in a committee's queue of proposals or on its agenda. */
+export const isMatterAwaitingCommittee = async (db: Reader, id: string): Promise<boolean> =>
+  (await listOfferedMatters(db, matterSubject, [id])).some(
+    ({offer, items}) => offer.state === 'waiting' || items.some(({state}) => state === 'waiting'),
+  )

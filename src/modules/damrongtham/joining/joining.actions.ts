@@ -1,5 +1,6 @@
 // Joins several matters about the same problem to one main matter (the 'leading matter'), which staff then process on
 // behalf of the whole group. Nothing can be joined to a matter that is itself joined, so there are no chains or cycles.
+
 import type {Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, type Keys, type Problem, pluckIds} from '#lib'
 import {lockProvince} from '#modules/personnel'
@@ -8,6 +9,7 @@ import {buildFieldError} from '#web/fields'
 import {barPeopleFromMatter} from '../concern/concern.actions.ts'
 import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {selectExistingDisputeIds} from '../consumer/consumer.store.ts'
+import {isMatterAwaitingCommittee} from '../field/committee-withdrawal.ts'
 import {listMatterReferrals, referralEntity} from '../link/link.store.ts'
 import {isDraftReferral} from '../link/link.ts'
 import {refreshMatterState} from '../link/lock.ts'
@@ -111,6 +113,8 @@ export async function joinMatters(
   for (const each of ids) {
     const other = await matters.lockForUpdate(tx, each, 'edit', null)
     if (!isMatterJoinable(other)) throw conflict('refusal.changed')
+    if (await isMatterAwaitingCommittee(tx.db, each))
+      tx.ask?.({key: 'desk.joining.leavesCommittee', values: {number: matterNumber(other)}})
     urgent = Math.max(urgent, other.urgent)
     await voidMatterResultNotifications(tx, each)
     for (const {id: own} of await listVisibleJoinedMatters(tx.db, tx.ability, each))

@@ -258,3 +258,15 @@ test('a note that proposes a petition to a committee is rejected if it names the
   const offer = {subject: 'Matter', ids: lead.id, committeeId, note: 'นายสมปองแจ้ง'}
   t.regex((await officer.post('/meetings/offers', offer)).text, /ใช้คำว่า “ผู้ร้อง”/)
 })
+
+test('joining a matter to another withdraws its agenda item after a question', async (t) => {
+  const {deps, officer, id, matter, place} = await offered(t)
+  await place()
+  const lead = await matter()
+  const join = async (confirmed: string) =>
+    (await officer.postJson(`${lead.address}/joining`, {ids: [id], confirmed})).json().error
+  const error = await join('none')
+  t.regex(String(error?.questions), /เสนอต่อคณะกรรมการไว้แล้ว/)
+  t.is(await join(error?.confirmed), undefined)
+  t.deepEqual(await deps.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+})
