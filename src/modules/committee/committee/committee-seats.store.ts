@@ -35,3 +35,10 @@ export async function listCommitteeIdsOfMeetings(db: Reader, meetingIds: readonl
   )
   return rows.map(({committeeId}) => committeeId)
 }
+
+export async function listCommitteeIdsOfOfficials(db: Reader, officialIds: readonly string[]): Promise<string[]> {
+  const rows = await readInBatches(new Set(officialIds), (batch) =>
+    db.selectFrom('committeeMember').select('committeeId').where('officialId', 'in', batch),
+  )
+  return rows.map(({committeeId}) => committeeId)
+}

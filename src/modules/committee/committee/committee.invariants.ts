@@ -2,7 +2,12 @@ import {defineInvariant, type Violation} from '#core'
 import type {Day} from '#thai'
 import {meetingSubject} from '../meeting/meeting.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
-import {listCommitteeIdsOfMeetings, loadCommitteesWithSeats, type SeatAttendance} from './committee-seats.store.ts'
+import {
+  listCommitteeIdsOfMeetings,
+  listCommitteeIdsOfOfficials,
+  loadCommitteesWithSeats,
+  type SeatAttendance,
+} from './committee-seats.store.ts'
 import {isSameSeatHolder, isSeatOccupiedOn, validateMemberTerm} from './member.ts'
 import type {SeatTerm} from './seat-status.ts'
 
@@ -59,6 +64,11 @@ function checkAttendance(attendee: SeatAttendance, seats: readonly Seat[]): Viol
 
 const attendanceEventTypes = /^committee\.meeting\.(arrived|ended|failed|record-corrected|changed|postponed|reopened)$/
 
+/** These events of the personnel register can give a person a second seat, or undo the departure that vacated a seat. */
+const registerEventTypes = ['merged', 'corrected', 'withdrawn', 'order-undone', 'import-reversed'].map(
+  (verb) => `personnel.official.${verb}`,
+)
+
 /** A seat has one holder at a time, a person has one seat, and only who held a seat attends a meeting in it. */
 export const committeeSeatOrder = defineInvariant({
   name: 'committee.seats',
@@ -66,13 +76,24 @@ export const committeeSeatOrder = defineInvariant({
   table: 'committee',
   correctedBy: 'edit',
   touchedBy: {
-    hears: [meetingSubject],
-    ids: (db, events) =>
-      listCommitteeIdsOfMeetings(
-        db,
-        events.filter(({type}) => attendanceEventTypes.test(type)).map(({subjectId}) => subjectId),
-      ),
+    hears: [meetingSubject, 'Official'],
+    async ids(db, events) {
+      const idsOf = (isHeard: (type: string) => boolean) =>
+        events.filter(({type}) => isHeard(type)).map(({subjectId}) => subjectId)
+      return [
+        ...(await listCommitteeIdsOfMeetings(
+          db,
+          idsOf((type) => attendanceEventTypes.test(type)),
+        )),
+        ...(await listCommitteeIdsOfOfficials(
+          db,
+          idsOf((type) => registerEventTypes.includes(type)),
+        )),
+      ]
+    },
   },
+  // HR staff cannot change a committee, so its secretary gets a task.
+  revealedBy: registerEventTypes,
   load: loadCommitteesWithSeats,
   check: (state: State, today) => [
     ...checkClosure(state, today),

@@ -26,6 +26,7 @@ import {
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson, signedInClient} from '../../../support/people.ts'
+import {listTodayRows} from '../../../support/services/tasks.ts'
 
 const officials = '/personnel/officials'
 const merger = (kept: string, other: string) => `${officials}/${kept}/merger/${other}`
@@ -357,6 +358,20 @@ onceOf(test)(
     }
   },
 )
+
+test('a merger that gives one person two different seats is accepted, and the committee’s secretary gets a task', async (t) => {
+  const {deps, hr, as, province, treasury, official} = await setUpPersonnelOrderOffice(t)
+  const other = await insertOfficialFromForm(deps, 2, treasury)
+  const committeeId = await insertTestCommittee(deps, province)
+  await insertTestMember(deps, committeeId, {officialId: official.id, capacity: 'elected'})
+  await insertTestMember(deps, committeeId, {officialId: other.id, capacity: 'expert'})
+  const secretary = await as({roles: ['committee-secretary']})
+  const listTasks = async () =>
+    (await listTodayRows(secretary)).filter(({href}) => href === `/committees/${committeeId}`)
+  const before = await listTasks()
+  t.is((await confirm(hr, merger(official.id, other.id))).status, 303)
+  t.is((await listTasks()).length, before.length + 1)
+})
 
 test('a committee seat that both files hold is one seat after a merger, and keeps the attendance of both', async (t) => {
   const {deps, hr, as, province, treasury, official} = await setUpPersonnelOrderOffice(t)
