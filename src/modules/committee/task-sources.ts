@@ -16,7 +16,12 @@ import {
 import {committeeTasks} from './committee/committee.tasks.ts'
 import {loadFormerMemberNoticeTasks} from './meeting/leaver.mail.ts'
 import {meetingTasks} from './meeting/meeting.tasks.ts'
-import {minutesReviewTasks, pendingAdoptionTasks, unansweredRemarkTasks} from './minutes/minutes.tasks.ts'
+import {
+  minutesReviewTasks,
+  pendingAdoptionTasks,
+  unansweredRemarkTasks,
+  updatedMinutesTasks,
+} from './minutes/minutes.tasks.ts'
 import {loadPendingAgendaOfferTasks, proposalOutcomeTasks} from './offer/offer.panel.ts'
 import {unreportedVisitTasks} from './oversight/oversight.tasks.ts'
 import {proceedingsTasks} from './proceedings/proceedings.tasks.ts'
@@ -29,10 +34,14 @@ const letterAddressees = audienceWithPermission('answer', 'OversightLetter')
 
 export const taskSources: TaskSource[] = [
   defineTaskSource(audienceWithPermission('read', 'Meeting'), meetingTasks),
-  defineTaskSource(({actor}) => hasRole(actor, 'committee-member'), agendaChangeTasks),
+  defineTaskSource(
+    combineTaskAudiences(({actor}) => hasRole(actor, 'committee-member'), audienceWithPermission('edit', 'Meeting')),
+    agendaChangeTasks,
+  ),
   defineTaskSource(audienceWithPermission('edit', 'Minutes'), proceedingsTasks),
   defineTaskSource(audienceWithPermission('edit', 'Minutes'), unansweredRemarkTasks),
   defineTaskSource(audienceWithPermission('edit', 'Minutes'), pendingAdoptionTasks),
+  defineTaskSource(audienceWithPermission('edit', 'Minutes'), updatedMinutesTasks),
   defineTaskSource(audienceWithPermission('comment', 'Minutes'), minutesReviewTasks),
   defineTaskSource(audienceWithPermission('edit', 'Resolution'), loadOutdatedLetterTasks),
   defineTaskSource(audienceWithPermission('draft', 'Order'), loadResolutionOrderTasks),

@@ -1,14 +1,14 @@
-import {can, type Deps} from '#core'
+import type {Deps} from '#core'
 import type {PageViewerContextWithActor} from '#web'
 import {buildOneClickButton} from '../meeting/instant-button.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
-import {meetingPath, meetingSubject} from '../meeting/meeting.ts'
+import {meetingPath} from '../meeting/meeting.ts'
 import {currentPackEdition} from '../pack/read-pack.ts'
 import {listUnseenAgendaChanges} from './agenda-change.store.ts'
 import {agendaChangeMessage, changedAgendaItemPath} from './agenda-change.ts'
 
 /**
- * Builds the notice of agenda changes that a member has not acknowledged. Returns null if there are none, or if
+ * Builds the notice of agenda changes that a member or the secretary has not acknowledged. Returns null if there are none, or if
  * `itemId` is given and none concerns that item.
  */
 export async function buildAgendaChangesNotice(
@@ -17,7 +17,7 @@ export async function buildAgendaChangesNotice(
   {ability, actor, t}: PageViewerContextWithActor,
   itemId?: string,
 ) {
-  if (row.state !== 'called' || actor.accountId === null || !can(ability, 'answer', meetingSubject, row)) return null
+  if ((row.state !== 'called' && row.state !== 'open') || actor.accountId === null) return null
   const changes = await listUnseenAgendaChanges(deps.db, {ability, actor}, actor.accountId, row.id)
   const latest = changes.at(-1)
   if (!latest || (itemId && !changes.some((change) => change.itemId === itemId))) return null

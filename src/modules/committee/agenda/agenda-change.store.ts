@@ -6,6 +6,7 @@ import {
   insertMany,
   type Reader,
   type SqlCondition,
+  systemActor,
   visible,
   type Writer,
 } from '#core'
@@ -35,7 +36,33 @@ export const listVisibleAgendaChanges = (
     .orderBy('agendaChange.id', 'desc')
     .execute()
 
-const selectUnseenChanges = (db: Reader, readable: Expression<SqlBool>, accountId: string) =>
+export const hasAgendaChange = async (
+  db: Reader,
+  {id, meetingId}: {id: string; meetingId: string},
+  kind: AgendaChangeTable['kind'],
+) =>
+  (await db
+    .selectFrom('agendaChange')
+    .select('id')
+    .where('meetingId', '=', meetingId)
+    .where('itemId', '=', id)
+    .where('kind', '=', kind)
+    .executeTakeFirst()) !== undefined
+
+/** `answers` and `edits` select the meetings of which the user is a member and the secretary. */
+type UnseenParams = {readable: Expression<SqlBool>; answers: SqlCondition; edits: SqlCondition; accountId: string}
+
+const toUnseenParams = ({ability}: TrailReader, accountId: string) => ({
+  answers: visible(ability, 'answer', 'Meeting', 'meeting'),
+  edits: visible(ability, 'edit', 'Meeting', 'meeting'),
+  accountId,
+})
+
+/**
+ * Selects what a member is told until the meeting begins, and the automatic changes, which the secretary is told until
+ * the meeting ends. With `today`, a member is told nothing about a meeting whose date has passed.
+ */
+const selectUnseenChanges = (db: Reader, {readable, answers, edits, accountId}: UnseenParams, today?: string) =>
   db
     .selectFrom('meeting')
     .innerJoin('agendaChange', 'agendaChange.meetingId', 'meeting.id')
@@ -44,7 +71,17 @@ const selectUnseenChanges = (db: Reader, readable: Expression<SqlBool>, accountI
       on.onRef('seen.changeId', '=', 'agendaChange.id').on('seen.accountId', '=', accountId),
     )
     .selectAll('agendaChange')
-    .where('meeting.state', '=', 'called')
+    .where('meeting.state', 'in', ['called', 'open'])
+    .where((where) =>
+      where.or([
+        where.and([
+          answers,
+          where('meeting.state', '=', 'called'),
+          ...(today === undefined ? [] : [where('meeting.heldOn', '>=', today)]),
+        ]),
+        where.and([edits, where('agendaChange.recordedByName', '=', systemActor.name)]),
+      ]),
+    )
     .where('seen.changeId', 'is', null)
     .where(readable)
     .orderBy('agendaChange.id')
@@ -54,26 +91,25 @@ const selectUnseenChanges = (db: Reader, readable: Expression<SqlBool>, accountI
  * that the user may read and has not acknowledged.
  */
 export const listUnseenAgendaChanges = (db: Reader, reader: TrailReader, accountId: string, meetingId: string) =>
-  selectUnseenChanges(db, isChangeReadable(reader), accountId).where('meeting.id', '=', meetingId).execute()
+  selectUnseenChanges(db, {readable: isChangeReadable(reader), ...toUnseenParams(reader, accountId)})
+    .where('meeting.id', '=', meetingId)
+    .execute()
 
-type UpcomingParams = {readable: SqlCondition; answers: SqlCondition; accountId: string; today: string}
+type UpcomingParams = Omit<UnseenParams, 'readable'> & {readable: SqlCondition; today: string}
 
-const upcomingChangesQuery = cachedQuery((db: Reader, {readable, answers, accountId, today}: UpcomingParams) =>
-  selectUnseenChanges(db, readable, accountId)
+const upcomingChangesQuery = cachedQuery((db: Reader, {readable, answers, edits, accountId, today}: UpcomingParams) =>
+  selectUnseenChanges(db, {readable, answers, edits, accountId}, today)
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
-    .select(['agendaItem.secrecy', 'committee.name as committeeName', 'committee.kind as committeeKind'])
-    .where('meeting.heldOn', '>=', today)
-    .where(answers),
+    .select(['agendaItem.secrecy', 'committee.name as committeeName', 'committee.kind as committeeKind']),
 )
 
 const cachedCondition = createObjectCache<Ability, SqlCondition>(1)
 
-/** Lists the unacknowledged agenda changes of all upcoming meetings in which the user has a seat. */
+/** Lists the unacknowledged agenda changes of all upcoming meetings of which the user is a member or the secretary. */
 export const listUpcomingAgendaChanges = (db: Reader, reader: TrailReader, accountId: string, today: string) =>
   upcomingChangesQuery(db, {
     readable: cachedCondition(reader.ability, '', () => compileSqlCondition(db, isChangeReadable(reader))),
-    answers: visible(reader.ability, 'answer', 'Meeting', 'meeting'),
-    accountId,
+    ...toUnseenParams(reader, accountId),
     today,
   })
 

@@ -1,4 +1,5 @@
-// Changes made to an agenda after the meeting notice. Members are shown each change until they acknowledge it.
+// Changes made to an agenda after the meeting notice. Members are shown each change until they acknowledge it. The
+// secretary is shown the changes that followed from other records.
 import type {Tx} from '#core'
 import {forbidden, type Message} from '#lib'
 import type {TaskLoader} from '#services/tasks'
@@ -42,7 +43,7 @@ export const agendaChangeTasks: TaskLoader = async ({db, clock}, {ability, actor
  */
 export async function acknowledgeAgendaChanges(tx: Tx, meetingId: string, upTo: string): Promise<void> {
   const {accountId} = tx.actor
-  await meetings.lockForUpdate(tx, meetingId, 'answer', null)
+  await meetings.lockForUpdate(tx, meetingId, 'read', null)
   if (accountId === null) throw forbidden()
   const changes = await listUnseenAgendaChanges(tx.db, tx, accountId, meetingId)
   await markAgendaChangesSeen(

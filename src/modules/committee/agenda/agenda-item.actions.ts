@@ -1,4 +1,4 @@
-import {assertVersionUnchanged, type Deps, hasChangedFields, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, hasChangedFields, systemActor, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {
   findOfficialsByName,
@@ -9,8 +9,9 @@ import {
 import type {AffectedPerson} from '#services/agenda-offers'
 import type {ProposalAnswers} from '#services/proposed-texts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {isFollowUpAgendaItem} from '../follow-up/follow-up.ts'
 import {loadCommitteeRef, meetings} from '../meeting/meeting.store.ts'
-import {isMeetingOver} from '../meeting/meeting.ts'
+import {isMeetingOver, meetingSubject} from '../meeting/meeting.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {saveItemTexts} from '../offer/offer.texts.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
@@ -53,17 +54,20 @@ async function lockWaitingItem(tx: Tx, meetingId: string, id: string, version: n
   return row
 }
 
-type Change = Pick<AgendaChangeTable, 'kind' | 'titleBefore' | 'titleAfter'>
+type Change = Pick<AgendaChangeTable, 'kind' | 'titleBefore' | 'titleAfter'> & {
+  /** Set if the change followed from another record, and was not made on the agenda itself. */
+  isAutomatic?: boolean
+}
 
 /** Records a change to an agenda item, so that members who already have the agenda are notified. */
-export const recordAgendaChange = (tx: Tx, {id, meetingId}: AgendaItemTable, change: Change) =>
+export const recordAgendaChange = (tx: Tx, {id, meetingId}: AgendaItemTable, {isAutomatic, ...change}: Change) =>
   insertAgendaChange(tx.db, {
     ...change,
     id: newId(),
     meetingId,
     itemId: id,
     recordedAt: tx.now,
-    recordedByName: tx.actor.name,
+    recordedByName: (isAutomatic ? systemActor : tx.actor).name,
   })
 
 /**
@@ -161,7 +165,9 @@ export async function appendAgendaItem(
   // chair who may edit the meeting only because they manage one item in place of the secretary.
   const item = await agendaItems.locked(tx, await agendaItems.add(tx, null, row, verb, concerned), null)
   await setAgendaItemParties(tx.db, item.id, people)
-  if (toldOn !== null) await recordAgendaChange(tx, item, {kind: 'added', titleBefore: null, titleAfter: item.title})
+  const isAutomatic = verb === 'carried-over' || item.sourceSubject === meetingSubject || isFollowUpAgendaItem(item)
+  if (toldOn !== null)
+    await recordAgendaChange(tx, item, {kind: 'added', titleBefore: null, titleAfter: item.title, isAutomatic})
   return item
 }
 
@@ -224,12 +230,17 @@ export async function withdrawAgendaItem(
 ): Promise<void> {
   await lockMeetingAgenda(tx, meetingId)
   const row = await lockWaitingItem(tx, meetingId, id, version)
-  await markAgendaItemWithdrawn(tx, row, reason)
+  await markAgendaItemWithdrawn(tx, row, {reason})
 }
 
 /** Marks an agenda item as withdrawn, and notifies members who already have the agenda. */
-export async function markAgendaItemWithdrawn(tx: Tx, item: AgendaItemTable, reason?: string): Promise<void> {
+export async function markAgendaItemWithdrawn(
+  tx: Tx,
+  item: AgendaItemTable,
+  {reason, ...change}: {reason?: string | undefined} & Partial<Pick<Change, 'kind' | 'isAutomatic'>>,
+): Promise<void> {
   const {title, toldOn} = item
   await agendaItems.change(tx, item, {state: 'withdrawn'}, 'withdrawn', {before: {title}, ...(reason && {reason})})
-  if (toldOn !== null) await recordAgendaChange(tx, item, {kind: 'withdrawn', titleBefore: title, titleAfter: null})
+  if (toldOn !== null)
+    await recordAgendaChange(tx, item, {kind: 'withdrawn', titleBefore: title, titleAfter: null, ...change})
 }

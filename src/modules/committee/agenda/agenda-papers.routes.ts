@@ -114,7 +114,8 @@ export function agendaAttachmentRoutes(router: Routes, deps: Deps): void {
     postTo: `${meetingPath(':id')}/changes/seen`,
     async load(ctx) {
       const row = await requireVisibleMeeting(ctx, deps)
-      if (!can(ctx.state.caller.ability, 'answer', meetingSubject, row)) throw forbidden()
+      const {ability} = ctx.state.caller
+      if (!can(ability, 'answer', meetingSubject, row) && !can(ability, 'edit', meetingSubject, row)) throw forbidden()
       return row
     },
     fields: {upTo: field.hidden(z.string('form.required').regex(idPattern, 'form.unreadable'))},

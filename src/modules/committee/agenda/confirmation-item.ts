@@ -58,7 +58,13 @@ export async function renumberMinutesConfirmations(tx: Tx, earlier: MeetingTable
   for (const item of await listPendingItemsBySource(tx.db, meetingSubject, earlier.id)) {
     if (item.title !== confirmationTitle(earlier)) continue
     await agendaItems.change(tx, item, {title})
-    if (item.toldOn) await recordAgendaChange(tx, item, {kind: 'changed', titleBefore: item.title, titleAfter: title})
+    if (item.toldOn)
+      await recordAgendaChange(tx, item, {
+        kind: 'changed',
+        titleBefore: item.title,
+        titleAfter: title,
+        isAutomatic: true,
+      })
   }
 }
 
@@ -67,7 +73,7 @@ export async function withdrawMinutesConfirmations(tx: Tx, earlier: MeetingTable
   for (const meeting of await listLaterUnstartedMeetings(tx.db, earlier))
     for (const item of await listAllAgendaItems(tx.db, meeting.id))
       if (item.sourceSubject === meetingSubject && item.sourceId === earlier.id && item.state === 'waiting')
-        await markAgendaItemWithdrawn(tx, item)
+        await markAgendaItemWithdrawn(tx, item, {isAutomatic: true})
 }
 
 /**
@@ -83,7 +89,7 @@ export async function syncPaperMinutesConfirmations(tx: Tx, {committeeId}: Meeti
       if (item.sourceSubject !== meetingSubject || item.state !== 'waiting') continue
       const earlier = await meetingById(tx.db, item.sourceId ?? '')
       if (last && earlier?.id === last.id && item.title === confirmationTitle(last)) isOnAgenda = true
-      else if (!earlier || isMeetingFromPaper(earlier)) await markAgendaItemWithdrawn(tx, item)
+      else if (!earlier || isMeetingFromPaper(earlier)) await markAgendaItemWithdrawn(tx, item, {isAutomatic: true})
     }
     if (last && isMeetingFromPaper(last) && !isOnAgenda) await addConfirmation(tx, meeting, last)
   }

@@ -52,7 +52,8 @@ export type SecretaryRecusalTable = CommitteeRecordMetadataColumns & {
 
 /**
  * A change to an agenda after the meeting notice, of which members are notified. `titleBefore` is the item's previous
- * title, or the name of a withdrawn attachment unless it was encrypted.
+ * title, or the name of a withdrawn attachment unless it was encrypted. A change that followed from another record
+ * is recorded in the name of the system, and the secretary is notified of it too.
  */
 export type AgendaChangeTable = CommitteeRecordMetadataColumns & {
   id: string
@@ -63,6 +64,8 @@ export type AgendaChangeTable = CommitteeRecordMetadataColumns & {
     | 'changed'
     | 'reworded'
     | 'withdrawn'
+    | 'givenUp'
+    | 'givenUpInRoom'
     | 'papers'
     | 'paperWithdrawn'
     | 'paperReplaced'

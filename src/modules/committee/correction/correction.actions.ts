@@ -111,7 +111,7 @@ export const meetingRecordCorrection = meetings.correction({
       after: {present: names(came), ...(stayed.length > 0 && {stayed: names(stayed)})},
       reason,
     })
-    if (!wasRecordedLiveAtMeeting(row, row.endedAt)) await proposeMinutesCompletionDate(tx, id)
+    if (!wasRecordedLiveAtMeeting(row, row.endedAt)) await proposeMinutesCompletionDate(tx, row)
     // After attendance is corrected, the number of members present is updated automatically only for resolutions passed
     // without a vote count. Where votes were counted, the secretary must correct the figures, because only the
     // secretary knows how the members voted.

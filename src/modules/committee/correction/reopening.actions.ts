@@ -118,7 +118,7 @@ export async function undoItemCarryOver(tx: Tx, item: AgendaItemTable, seats: re
     if (later.state !== 'withdrawn') {
       if (state === 'ended') throw buildConflictRefusal('correction.problem.laterFirst', {number, year})
       await undoItemCarryOver(tx, later, seats, reason)
-      await markAgendaItemWithdrawn(tx, later, reason)
+      await markAgendaItemWithdrawn(tx, later, {reason, isAutomatic: true})
     }
     await agendaItems.update(tx, await agendaItems.locked(tx, id, null), {carriedFrom: null})
     await moveItemCopies(tx.db, id, item)

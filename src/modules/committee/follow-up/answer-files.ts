@@ -57,7 +57,7 @@ async function notifyAttachmentChange(
   titleBefore: string | null,
 ) {
   if (item.toldOn !== null && item.state === 'waiting')
-    await recordAgendaChange(tx, item, {kind, titleBefore, titleAfter: item.title})
+    await recordAgendaChange(tx, item, {kind, titleBefore, titleAfter: item.title, isAutomatic: true})
 }
 
 async function removeOutdated(tx: Tx, item: AgendaItemTable, answers: readonly AnswerFile[]): Promise<void> {

@@ -126,7 +126,7 @@ export async function syncFollowUpItems(tx: Tx, committeeId: string): Promise<vo
  */
 async function dropFollowUpItem(tx: Tx, {id}: AgendaItemTable): Promise<void> {
   await agendaItems.change(tx, await agendaItems.locked(tx, id, null), {background: null})
-  await markAgendaItemWithdrawn(tx, await agendaItems.locked(tx, id, null))
+  await markAgendaItemWithdrawn(tx, await agendaItems.locked(tx, id, null), {isAutomatic: true})
 }
 
 const isDropped = ({state, background}: AgendaItemTable): boolean => state === 'withdrawn' && background === null
@@ -158,7 +158,7 @@ async function refreshFollowUpItem(
     await agendaItems.change(tx, await agendaItems.locked(tx, item.id, null), changes)
     const {title} = item
     if (item.toldOn !== null)
-      await recordAgendaChange(tx, item, {kind: 'reworded', titleBefore: title, titleAfter: title})
+      await recordAgendaChange(tx, item, {kind: 'reworded', titleBefore: title, titleAfter: title, isAutomatic: true})
   }
   if (origin) await inheritRecusals(tx, meeting, origin, item)
 }
@@ -198,7 +198,8 @@ export async function copyTextsToSuccessorItems(tx: Tx, earlier: AgendaItemTable
     if (item.state === 'waiting' || item.state === 'open') {
       await agendaItems.change(tx, item, texts)
       const kind = title === item.title ? 'reworded' : 'changed'
-      if (item.toldOn) await recordAgendaChange(tx, item, {kind, titleBefore: item.title, titleAfter: title})
+      if (item.toldOn)
+        await recordAgendaChange(tx, item, {kind, titleBefore: item.title, titleAfter: title, isAutomatic: true})
     }
     await copyTextsToSuccessorItems(tx, item, texts)
   }

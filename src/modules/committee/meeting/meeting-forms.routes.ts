@@ -1,13 +1,12 @@
 // The forms that plan, call, postpone and cancel a meeting, and a member's reply.
 
-import {can, canSome, type Deps} from '#core'
+import {canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound, readJson} from '#lib'
 import {buildDraftLinksNotice, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {buildTranslatedOptions, type Ctx, correctionForm, field, formGroup, type Routes} from '#web'
 import {listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
-import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {buildEnclosureProblemsNotice} from '../agenda/enclosure-check.ts'
-import {offeredItemTexts} from '../offer/offer.texts.ts'
+import {findItemFormToReview} from '../offer/offer.texts.ts'
 import {deferUndecidedItems} from '../room/room.actions.ts'
 import {invitationTemplate} from './invitation.paper.ts'
 import {cancelMeeting, changeMeeting, planMeeting} from './meeting.actions.ts'
@@ -120,13 +119,10 @@ export function meetingFormRoutes(router: Routes, deps: Deps): void {
   form('notice', {
     path: `${meetingRoute}/notice`,
     requireOpen: requireDraft,
-    async elsewhere({id}, {state: {caller}}) {
-      for (const item of await listVisibleAgendaItems(deps.db, caller.ability, id)) {
-        const canEdit = can(caller.ability, 'edit', agendaItemSubject, item)
-        const review = canEdit && (await offeredItemTexts.findFormToReview(deps, item))
-        if (review) return review
-      }
-      return null
+    async elsewhere({id, heldOn}, {state: {caller}}) {
+      // The notice of a past meeting has already gone, and is only recorded.
+      if (heldOn < deps.clock.today()) return null
+      return findItemFormToReview(deps, caller.ability, await listVisibleAgendaItems(deps.db, caller.ability, id))
     },
     fields: {...meetingNoticeFields, ...signedOriginalFields},
     part: signedInvitation,

@@ -22,7 +22,8 @@ import {listUnsentMinutesLinks} from '../agenda/enclosure-check.ts'
 import {listUnreturnedCopies} from '../agenda/item-copy.store.ts'
 import {listItemIdsReceivedAfterEdition} from '../drafts.store.ts'
 import {listMinutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
-import {offeredItemTexts} from '../offer/offer.texts.ts'
+import {findItemFormToReview} from '../offer/offer.texts.ts'
+import type {AgendaItemTable} from '../tables.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import {agendaTemplate, loadAgendaViewOptions} from './agenda.paper.ts'
 import {buildAttendanceSheet} from './attendance.paper.ts'
@@ -124,7 +125,8 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
     panels: await loadRecordPanels(deps, caller, {subject: meetingSubject, id: row.id}, lang),
     history: await loadTimeline(deps, caller, meetingSubject, row.id, lang, 5),
   }
-  show(ctx, deps, 'committee/meeting/show', meetingPage(read, reader))
+  const review = await findItemFormToReview(deps, reader.ability, file.items)
+  show(ctx, deps, 'committee/meeting/show', {...meetingPage(read, reader), changedSource: review?.location ?? null})
 }
 
 async function showLiveMeeting(ctx: Ctx, deps: Deps): Promise<void> {
@@ -151,7 +153,15 @@ async function showPrintableAgenda(ctx: Ctx, deps: Deps): Promise<void> {
     ...(leftOut.size > 0 ? ['room.agendaForAll'] : []),
     ...(unreceived.length > 0 ? ['room.agendaBeforeAccess'] : []),
   ].map((key) => ({text: reader.t(key), href: null}))
-  await showIssuedDocument(ctx, deps, agendaTemplate, row.id, {...(await loadAgendaViewOptions(deps.db, seen)), since})
+  await showIssuedDocument(ctx, deps, agendaTemplate, row.id, {
+    ...(await loadAgendaViewOptions(deps.db, seen)),
+    since: [...since, ...(await listOutdatedItemNotes(ctx, deps, items))],
+  })
+}
+
+function listOutdatedItemNotes(ctx: Ctx, deps: Deps, items: readonly AgendaItemTable[]) {
+  const findFormToReview = () => findItemFormToReview(deps, ctx.state.caller.ability, items)
+  return listChangedSourceNotes(ctx, deps, {findFormToReview}, [items])
 }
 
 async function showInvitation(ctx: Ctx, deps: Deps): Promise<void> {
@@ -172,12 +182,7 @@ async function invitationWarnings(ctx: Ctx, deps: Deps, row: MeetingRow) {
   return [
     ...(today > values.last ? [signerNote(t, {key: 'meeting.noticeOver', values})] : []),
     ...unsent.map((link) => ({...link, forSigner: link.text})),
-    ...(await listChangedSourceNotes(
-      ctx,
-      deps,
-      offeredItemTexts,
-      items.filter(({sourceId}) => sourceId !== null),
-    )),
+    ...(await listOutdatedItemNotes(ctx, deps, items)),
   ]
 }
 

@@ -7,6 +7,7 @@ import {listAllAgendaItems, markItemsVisibleToMembers} from '../agenda/agenda-it
 import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
+import {checkItemTextsForNotice} from '../offer/text-sync.ts'
 import {deleteMeetingAttendance, listMeetingAttendance} from '../room/attendance.store.ts'
 import type {MeetingTable} from '../tables.ts'
 import {agendaTemplate} from './agenda.paper.ts'
@@ -40,7 +41,8 @@ import {listSeatsOnDate} from './seat.store.ts'
 
 /**
  * Records that the written notice was sent to every member, which also lets the members see the agenda.
- * @throws Refusal invalid: the notice is dated in the future, or later than the law allows with no reason for urgency
+ * @throws Refusal invalid: the notice is dated in the future, or later than the law allows with no reason for urgency;
+ * conflict: the record of a reworded item has changed
  */
 export async function sendMeetingNotice(
   tx: Tx,
@@ -52,6 +54,7 @@ export async function sendMeetingNotice(
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = await validateMeetingNotice(tx, row, input)
   if (problems.length > 0) throw invalid(problems)
+  await checkItemTextsForNotice(tx, deps, id, input.sentOn < tx.today || Boolean(input.scan))
   const sent = {
     state: 'called',
     noticeSentOn: input.sentOn,
@@ -237,7 +240,7 @@ export async function recordMeetingAttendanceReply(
   const before = (await listMeetingReplies(tx.db, id)).find((each) => each.memberId === memberId)
   const isFirstReason = row.state === 'ended' && seat.counts && reply.reason !== null && !before?.reason
   if (isFirstReason && !(await listMeetingAttendance(tx.db, id)).some((stay) => stay.memberId === memberId))
-    await proposeMinutesCompletionDate(tx, id)
+    await proposeMinutesCompletionDate(tx, row)
   if (!before) await meetingReplies.add(tx, {...reply, meetingId: id, memberId}, 'answered', payload)
   else {
     const recorded = {recordedAt: tx.now, recordedByName: tx.actor.name}

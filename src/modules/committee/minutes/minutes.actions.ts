@@ -16,6 +16,7 @@ import {findAgendaItemResolution} from '../resolution/resolution.store.ts'
 import {buildConflictRefusal} from '../room/room.actions.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import {
+  findMinutesOfMeeting,
   listBallotsOfResolutions,
   listMinutesToConfirm,
   listPossibleMinutesConfirmationMeetings,
@@ -100,9 +101,10 @@ export async function recordMinutesCompletion(
   tx.require('edit', minutesSubject, {unitId: meeting.unitId})
   assertMeetingNeedsMinutes(meeting)
   const minutes = await visibleMinutes(tx.db, tx.ability, meetingId)
-  if (!minutes) return createDraftMinutes(tx, meetingId, completedOn)
-  assertVersionUnchanged(minutes, version)
-  await minutesEntity.change(tx, minutes, {completedOn}, 'edited', reason ? {reason} : {})
+  if (minutes) assertVersionUnchanged(minutes, version)
+  else await createDraftMinutes(tx, meetingId, completedOn)
+  const row = minutes ?? orNotFound(await findMinutesOfMeeting(tx.db, meetingId))
+  await minutesEntity.change(tx, row, {completedOn}, 'completion-stated', reason ? {reason} : {})
 }
 
 type EditableMinutes = {meeting: MeetingTable; row: MinutesTable}
@@ -147,6 +149,11 @@ export async function sendMinutes(tx: Tx, deps: Deps, meetingId: string): Promis
   await assertVotesMatchAttendance(tx, deps, meetingId)
   const document = JSON.stringify(await buildFullMinutes(tx, deps, row))
   await minutesEntity.change(tx, row, {state: 'sent', sentOn: tx.today, document}, 'sent')
+}
+
+/** Records that the secretary has seen that the sent minutes were updated from the meeting's records. */
+export async function noteMinutesUpdate(tx: Tx, meetingId: string): Promise<void> {
+  minutesEntity.tell(tx, (await lockEditableMinutes(tx, meetingId, null)).row, 'update-noted', {})
 }
 
 /**
@@ -239,9 +246,11 @@ export async function confirmMinutes(
   const documentHash = hashOfMinutes(document)
   const corrections = input.corrections ?? (at.isResolved ? row.corrections : null)
   const confirmed = {state: 'confirmed', confirmedOn: at.heldOn, corrections, document, documentHash} as const
-  // Minutes that were entered after the confirming meeting bear the day of entry, but were complete by that meeting.
-  const completedOn = row.completedOn !== null && row.completedOn > at.heldOn ? at.heldOn : row.completedOn
-  await minutesEntity.change(tx, row, {...confirmed, completedOn}, 'confirmed')
+  // Minutes that were entered after the confirming meeting bear a later date, but were complete by that meeting.
+  const laterDate = row.completedOn !== null && row.completedOn > at.heldOn ? row.completedOn : null
+  if (laterDate)
+    tx.ask?.({key: 'minutes.confirmation.completedLater', values: {completedOn: laterDate, day: at.heldOn}})
+  await minutesEntity.change(tx, row, {...confirmed, ...(laterDate && {completedOn: at.heldOn})}, 'confirmed')
   await withdrawMinutesConfirmations(tx, meeting)
   await deleteProceedingsDrafts(tx.db, {meetingId})
   // A chair may edit agenda items from which the secretary is recused, until the minutes are confirmed. Cached

@@ -30,6 +30,8 @@ export type MinutesPageData = {
   isAdopted: boolean
   next: MeetingTable | null
   mismatched: {ids: string[]; numbers: string} | null
+  /** The last update of the minutes since they were sent. */
+  update: {day: string; isNoted: boolean} | null
   history: RecordTimeline
 }
 
@@ -60,6 +62,13 @@ export function minutesPage(read: MinutesPageData, reader: PageViewerContextWith
             t,
           )
         : null,
+    update: read.update && {
+      text: t('minutes.update.text', {day: read.update.day}),
+      note:
+        canEdit && !read.update.isNoted
+          ? buildOneClickButton({action: `${path}/update-note`, label: t('minutes.update.note')}, t)
+          : null,
+    },
     notices: canEdit
       ? [...voteNotices(read, t), ...awaitingMeetingNotices(read, t), ...wordingNotices(document, t)]
       : canEditMeeting(meeting, reader)

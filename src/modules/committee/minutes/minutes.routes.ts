@@ -39,6 +39,7 @@ import {
   minutesCompletionFields,
   minutesConfirmationFields,
   minutesFields,
+  noteMinutesUpdate,
   recordMinutesCompletion,
   remarkAnswerFields,
   sendMinutes,
@@ -47,6 +48,7 @@ import {
 import {listMinutesItems, minutesPage} from './minutes.page.ts'
 import {buildMinutesExtractSheet, loadMinutesAuditTrailSeal, minutesConfirmationStatus} from './minutes.paper.ts'
 import {
+  findSentMinutesUpdate,
   listBallotsOfResolutions,
   listPossibleMinutesConfirmationMeetings,
   listTasksOfResolutions,
@@ -86,6 +88,11 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     postTo: `${minutesRoute}/sending`,
     run: (tx, {meeting}) => sendMinutes(tx, deps, meeting.id),
     flash: 'minutes.said.sent',
+  })
+  form('updateNote', {
+    postTo: `${minutesRoute}/update-note`,
+    run: (tx, {meeting}) => noteMinutesUpdate(tx, meeting.id),
+    flash: 'minutes.said.updateNoted',
   })
   form('edit', {
     path: `${minutesRoute}/edit`,
@@ -222,7 +229,11 @@ async function showMinutes(ctx: Ctx, deps: Deps): Promise<void> {
   const next = (await findNextMeeting(deps.db, record.meeting)) ?? null
   const mismatched =
     record.minutes.state === 'confirmed' ? null : await findMismatchedVotes(deps, deps.db, record.meeting.id)
-  const page = minutesPage({...record, mismatched, ...confirmation, next, history}, getPageViewerContext(ctx, deps))
+  const update = await findSentMinutesUpdate(deps.db, record.minutes)
+  const page = minutesPage(
+    {...record, mismatched, update, ...confirmation, next, history},
+    getPageViewerContext(ctx, deps),
+  )
   show(ctx, deps, 'committee/minutes/show', page)
 }
 

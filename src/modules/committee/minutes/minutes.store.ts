@@ -1,5 +1,6 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
+import {bangkokDay} from '#thai'
 import {listMinutesConfirmationItems, visibleAgendaItemIds} from '../agenda/agenda-item.store.ts'
 import {minutesDraftEvents} from '../drafts.store.ts'
 import type {BallotTable} from '../resolution/tables.ts'
@@ -229,18 +230,57 @@ async function minutesNames(db: Reader, ids: string[]): Promise<Map<string, stri
 
 /** How often minutes that were sent became a draft again. */
 export const countMinutesReopenings = async (db: Reader, id: string): Promise<number> =>
-  (await listMinutesEvents(db, id, 'reopened')).length
+  (await listMinutesEvents(db, id, ['reopened'])).length
 
 export const findLastConfirmationEvent = async (db: Reader, id: string) =>
-  (await listMinutesEvents(db, id, 'confirmed')).at(-1)
+  (await listMinutesEvents(db, id, ['confirmed']))[0]
 
-function listMinutesEvents(db: Reader, id: string, what: string) {
-  return db
+/** Lists the minutes' events with these verbs, newest first. */
+export const listMinutesEvents = (db: Reader, id: string, verbs: readonly string[]) =>
+  db
     .selectFrom('event')
-    .select('id')
+    .select(['id', 'type', 'at'])
     .where('subject', '=', minutesSubject)
     .where('subjectId', '=', id)
-    .where('type', '=', `${event}.${what}`)
-    .orderBy('id')
+    .where(
+      'type',
+      'in',
+      verbs.map((verb) => `${event}.${verb}`),
+    )
+    .orderBy('id', 'desc')
     .execute()
+
+/** Finds when minutes were last updated after they were sent, and whether the secretary has noted that. */
+export async function findSentMinutesUpdate(db: Reader, {id, state}: Pick<MinutesTable, 'id' | 'state'>) {
+  const events = state === 'sent' ? await listMinutesEvents(db, id, ['sent', 'updated', 'update-noted']) : []
+  const last = events.find(({type}) => type !== `${event}.update-noted`)
+  return last?.type === `${event}.updated` ? {day: bangkokDay(last.at), isNoted: last !== events[0]} : null
 }
+
+const editableSentMinutesQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
+    .selectFrom('minutes')
+    .innerJoin('meeting', 'meeting.id', 'minutes.meetingId')
+    .innerJoin('committee', 'committee.id', 'meeting.committeeId')
+    .select(['minutes.meetingId', 'meeting.number', 'meeting.year'])
+    .select(['committee.name as committeeName', 'committee.kind as committeeKind'])
+    .select(({selectFrom}) =>
+      selectFrom('event')
+        .select('event.type')
+        .where('event.subject', '=', minutesSubject)
+        .whereRef('event.subjectId', '=', 'minutes.id')
+        .where('event.type', 'in', [`${event}.sent`, `${event}.updated`, `${event}.update-noted`])
+        .orderBy('event.id', 'desc')
+        .limit(sql.lit(1))
+        .as('lastEvent'),
+    )
+    .where('minutes.state', '=', 'sent')
+    .where(rows)
+    .orderBy('meeting.heldOn'),
+)
+
+/** Lists the sent minutes that the user may edit, and whose last update nobody has noted. */
+export const listUnnotedMinutesUpdates = async (db: Reader, ability: Ability) =>
+  (await editableSentMinutesQuery(db, {rows: visible(ability, 'edit', 'Minutes', 'minutes')})).filter(
+    ({lastEvent}) => lastEvent === `${event}.updated`,
+  )

@@ -6,7 +6,7 @@ import {minutesConfirmationRuleId, minutesFormRuleId} from '../meeting/resolving
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {listPendingAdoptions} from './adoption.store.ts'
-import {listMinutesAwaitingAnswer, listMinutesAwaitingRemark} from './minutes.store.ts'
+import {listMinutesAwaitingAnswer, listMinutesAwaitingRemark, listUnnotedMinutesUpdates} from './minutes.store.ts'
 import {minutesPath} from './minutes.ts'
 
 const deadlineLabels: Record<string, string> = {
@@ -43,6 +43,15 @@ export const pendingAdoptionTasks: TaskLoader = async ({db}, {ability}) =>
     about: {key: 'meeting.named', values: {committee: row.committeeName, number: row.number, year: row.year}},
     href: proceedingsPath(row.meetingId),
     cameOn: row.heldOn,
+    unlisted: isInquiryCommittee(row),
+  }))
+
+/** Tells the secretary that minutes which the members already have were updated from the meeting's records. */
+export const updatedMinutesTasks: TaskLoader = async ({db}, {ability}) =>
+  (await listUnnotedMinutesUpdates(db, ability)).map((row) => ({
+    label: {key: 'minutes.task.updated'},
+    about: {key: 'meeting.named', values: {committee: row.committeeName, number: row.number, year: row.year}},
+    href: `${minutesPath(row.meetingId)}#updated`,
     unlisted: isInquiryCommittee(row),
   }))
 

@@ -1,10 +1,12 @@
 // Updates the stored text of sent, unconfirmed minutes when their source records change. Unaffected items keep the text
-// that was sent.
+// that was sent. The minutes' page then shows the date of the update, and the secretary gets a task.
+
 import type {Deps, RecordedEvent, Tx, Writer} from '#core'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {MinutesTable} from '../tables.ts'
 import {buildFullMinutes} from './minutes.actions.ts'
+import {minutesEntity} from './minutes.store.ts'
 import {readMinutesDocument} from './minutes-document.ts'
 
 /**
@@ -38,9 +40,11 @@ export const refreshSentMinutes =
       const document = JSON.stringify(
         was('record-corrected') ? {...now, title: sent.title} : {...sent, number: now.number, absent, parts},
       )
-      if (document !== minutes.document)
-        await tx.db.updateTable('minutes').set({document}).where('id', '=', minutes.id).execute()
+      if (document === minutes.document) continue
+      await tx.db.updateTable('minutes').set({document}).where('id', '=', minutes.id).execute()
+      minutesEntity.tell(tx, minutes, 'updated', {})
     }
+    await tx.flush()
   }
 
 async function findAffectedItemIds(db: Writer, events: readonly RecordedEvent[]): Promise<string[]> {

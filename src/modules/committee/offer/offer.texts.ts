@@ -1,28 +1,24 @@
 // The texts of an agenda item that was made from another module's record. Many pages, documents and searches read an
 // item's columns, so those always hold the resolved texts, and `syncOfferedTexts` writes them when the record changes.
-import type {Deps, Tx} from '#core'
+import {type Ability, can, type Deps, type Tx} from '#core'
 import {defineProposedTexts, type ProposalAnswers} from '#services/proposed-texts'
 import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {findOfferOfItem} from './offer.store.ts'
 import {getAgendaProposalKinds, toAgendaItemTexts} from './offer.ts'
 
-const abandonedNote = 'เจ้าของเรื่องยกเลิกเรื่องนี้แล้ว'
-
 export const offeredItemTexts = defineProposedTexts({
   name: 'committee.agenda-item',
   table: 'agendaItem',
   record: agendaItemSubject,
   editedBy: 'edit',
-  isOpen: ({state, toldOn}) => state === 'waiting' && toldOn === null,
+  // A withdrawn item does not count as sent, so that nobody gets a task to check its texts.
+  isOpen: ({state, toldOn}) => state === 'withdrawn' || (state === 'waiting' && toldOn === null),
   // The offer holds only what the record's module lets the committee see.
   async compose({modules}, db, item): Promise<Record<string, string | null>> {
     const kind = getAgendaProposalKinds(modules).get(item.sourceSubject ?? '')
     const offer = kind && (await findOfferOfItem(db, item))
-    if (!offer) return {}
-    const texts = toAgendaItemTexts(offer)
-    if (!(await kind.isAbandoned?.(db, offer.subjectId))) return texts
-    return {...texts, background: [texts.background, abandonedNote].filter(Boolean).join('\n')}
+    return offer ? toAgendaItemTexts(offer) : {}
   },
   label: (part) => `agenda.field.${part}`,
   formPath: (item) => `${agendaItemPath(item)}/edit`,
@@ -32,6 +28,16 @@ export const offeredItemTexts = defineProposedTexts({
       events.filter(({type}) => type === 'committee.agenda-item.source-changed').map(({subjectId}) => subjectId),
   },
 })
+
+/** Finds the form of the first unsent item that the user may edit, and whose record has changed since it was reworded. */
+export async function findItemFormToReview(deps: Deps, ability: Ability, items: readonly AgendaItemTable[]) {
+  for (const item of items) {
+    if (item.state !== 'waiting' || !can(ability, 'edit', agendaItemSubject, item)) continue
+    const form = item.sourceId !== null && (await offeredItemTexts.findFormToReview(deps, item))
+    if (form) return form
+  }
+  return null
+}
 
 export type ItemTexts = Pick<AgendaItemTable, 'title' | 'background' | 'proposal'>
 

@@ -1,10 +1,12 @@
 // Actions with which another module submits a confidential case to a committee, keeps it secret and withdraws it. The
 // calling module must check the user's permissions.
+
 import type {Reader, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import type {AffectedPerson} from '#services/agenda-offers'
 import type {Day} from '#thai'
-import {markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
+import {hasAgendaChange} from '../agenda/agenda-change.store.ts'
+import {markAgendaItemWithdrawn, recordAgendaChange} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAgendaItemParties, setAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {listCommitteeSecretaries, listItemRecusals} from '../agenda/recusal.store.ts'
 import {isRecusalActive, type RecusablePerson} from '../agenda/recusal.ts'
@@ -110,7 +112,8 @@ export async function makeMatterSecret(tx: Tx, {offer, items: placed, strays}: M
 
 /**
  * Withdraws a matter that was proposed to a committee but no longer needs a decision. It leaves the secretary's queue
- * of proposals, or the agenda if it is already waiting there.
+ * of proposals, or the agenda if it is already waiting there. An item under discussion stays, so that the meeting can
+ * close it.
  */
 export async function withdrawOfferedMatter(tx: Tx, matter: MatterProposedForAgenda): Promise<void> {
   const {offer} = matter
@@ -118,7 +121,14 @@ export async function withdrawOfferedMatter(tx: Tx, matter: MatterProposedForAge
     await proposedAgendaItems.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject})
   for (const {id} of undecidedItems(matter)) {
     const item = await agendaItems.locked(tx, id, null)
-    if (item.state === 'waiting') await markAgendaItemWithdrawn(tx, item)
+    if (item.state === 'waiting') await markAgendaItemWithdrawn(tx, item, {kind: 'givenUp', isAutomatic: true})
+    else if (item.state === 'open' && !(await hasAgendaChange(tx.db, item, 'givenUpInRoom')))
+      await recordAgendaChange(tx, item, {
+        kind: 'givenUpInRoom',
+        titleBefore: item.title,
+        titleAfter: null,
+        isAutomatic: true,
+      })
   }
 }
 

@@ -1,7 +1,8 @@
 // Keeps an offer, and the agenda items that members do not have yet, equal to what the offered record says now.
-import {type Deps, hasChangedFields, systemActor, type Tx} from '#core'
+import {can, type Deps, hasChangedFields, systemActor, type Tx} from '#core'
 import type {AgendaProposalKind} from '#services/agenda-offers'
-import {agendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItems, listAllAgendaItems, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {proposedAgendaItems} from './offer.store.ts'
 import {offeredItemTexts, resolveItemTexts, saveItemTexts} from './offer.texts.ts'
@@ -45,10 +46,8 @@ export async function syncOfferedTexts(
   )
   const items = (matters[0]?.items ?? []).filter(({state}) => state === 'waiting' || state === 'open')
   for (const item of items) await storeFirstBases(tx, deps, item)
-  const sent = items.filter((item) => !offeredItemTexts.isOpen(item))
   if (await kind.isAbandoned?.(tx.db, subjectId)) {
     for (const matter of matters) await withdrawOfferedMatter(tx, matter)
-    for (const item of sent) agendaItems.tell(tx, item, 'source-changed', {})
     return false
   }
   const ability = await deps.abilityOf(systemActor, tx.db)
@@ -59,7 +58,22 @@ export async function syncOfferedTexts(
   if (outdated.length === 0) return false
   for (const {offer} of outdated) await proposedAgendaItems.update(tx, offer, texts)
   for (const item of items)
-    if (sent.includes(item)) agendaItems.tell(tx, item, 'source-changed', {})
-    else await writeResolvedTexts(tx, deps, item.id)
+    if (offeredItemTexts.isOpen(item)) await writeResolvedTexts(tx, deps, item.id)
+    else agendaItems.tell(tx, item, 'source-changed', {})
   return true
+}
+
+/**
+ * Checks the reworded items of an agenda that is being sent. If the notice is already signed, or the user may not edit
+ * an item, the item goes out as it is and its editors get a task.
+ * @throws Refusal conflict: the record of a reworded item has changed
+ */
+export async function checkItemTextsForNotice(tx: Tx, deps: Deps, meetingId: string, isSigned: boolean): Promise<void> {
+  for (const item of isSigned ? [] : await listVisibleAgendaItems(tx.db, tx.ability, meetingId))
+    if (item.state === 'waiting' && can(tx.ability, 'edit', agendaItemSubject, item))
+      await offeredItemTexts.requireReviewed(tx, deps, item)
+  for (const item of await listAllAgendaItems(tx.db, meetingId)) {
+    const texts = item.state === 'waiting' ? await offeredItemTexts.read(deps, tx.db, item) : []
+    if (texts.some(({difference}) => difference)) agendaItems.tell(tx, item, 'source-changed', {})
+  }
 }

@@ -59,7 +59,7 @@ export async function recordItemOutcome(tx: Tx, deps: Deps, change: ItemChange):
   await recordItemProgress(tx, change, state)
 
   const updated = await agendaItems.locked(tx, item.id, null)
-  if (outcome === 'withdrawn') await markAgendaItemWithdrawn(tx, updated, reason)
+  if (outcome === 'withdrawn') await markAgendaItemWithdrawn(tx, updated, {reason})
   const next = state === 'deferred' && item.state !== 'deferred' && (await findNextMeeting(tx.db, row))
   if (next) await carryOverAgendaItems(tx, next, [updated])
   if (!hasResolution(outcome)) return

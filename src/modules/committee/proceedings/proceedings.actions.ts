@@ -207,7 +207,7 @@ async function draftMinutes(
   typed: ProceedingsInput['minutesTexts'][number] | undefined,
 ) {
   if (!earlier) await createDraftMinutes(tx, row.id)
-  else if (!wasRecordedLiveAtMeeting(row, row.endedAt)) await proposeMinutesCompletionDate(tx, row.id)
+  else if (!wasRecordedLiveAtMeeting(row, row.endedAt)) await proposeMinutesCompletionDate(tx, row)
   const minutes = orNotFound(await findMinutesOfMeeting(tx.db, row.id))
   const {opening, closing, checkedBy} = typed ?? minutes
   const texts = {guests, takenBy, opening, closing, checkedBy}

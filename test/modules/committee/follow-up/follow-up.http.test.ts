@@ -5,6 +5,7 @@ import {
   toTaskCorrectionPath,
 } from '../../../support/modules/committee/assignments.ts'
 import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {findTodayTaskLinkingTo} from '../../../support/services/tasks.ts'
 
 const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
 
@@ -118,4 +119,18 @@ test('details of a confidential case are neither copied to a follow-up agenda it
   const [item] = await followUps(await plan())
   t.is(item?.title, 'ติดตามมติการประชุม ครั้งที่ 1/2570 ระเบียบวาระที่ 4.1')
   t.notRegex(item?.background ?? '', /พัสดุ|ครุภัณฑ์|คลัง/)
+})
+
+test('the secretary is told when an answer changes a follow-up item that was sent, but not of a change made on the agenda', async (t) => {
+  const {secretary, head, give, plan, followUps} = await setUpMeetingWithResolution(t)
+  const path = await give()
+  const next = await plan()
+  await postAcceptedForm(t, secretary, `${next}/notice`, notice)
+  const [item] = await followUps(next)
+  if (!item) return t.fail()
+  const edit = {part: '3', title: 'ติดตามการสำรวจ', background: item.background ?? '', secrecy: 'open'}
+  await postAcceptedForm(t, secretary, `${item.path}/edit`, {...edit, version: String(item.version)})
+  t.is(await findTodayTaskLinkingTo(secretary, item.path), '')
+  await postAcceptedForm(t, head, `${path}/answer`, {state: 'done', outcome: 'สำรวจครบแล้ว', version: '1'})
+  t.regex(await findTodayTaskLinkingTo(secretary, item.path), /ติดตามการสำรวจ/)
 })

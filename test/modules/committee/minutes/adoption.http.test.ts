@@ -10,6 +10,8 @@ import {
   setUpUnrecordedPastMeeting,
 } from '../../../support/modules/committee/proceedings.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {openRenderedForm} from '../../../support/pages/long-form.ts'
+import {findTodayTaskLinkingTo} from '../../../support/services/tasks.ts'
 
 type Office = Awaited<ReturnType<typeof setUpMinutesToAdopt>>
 
@@ -104,4 +106,51 @@ test('a corrected proposal reaches the item that was carried over, and a resolut
   const typed = {...proceedingsRowInput(items[1], {text: 'ให้ทบทวน'}), confirmed: 'none'}
   const shown = await readProceedingsDefaults(secretary, meeting)
   t.regex((await secretary.post(`${meeting}/proceedings`, {...shown, ...typed})).text, /ข้อความนั้นจึงจะไม่ถูกบันทึก/)
+})
+
+const readCompletionDate = async ({deps, meeting}: Office) =>
+  (
+    await deps.db
+      .selectFrom('minutes')
+      .select('completedOn')
+      .where('meetingId', '=', extractIdFromPathEnd(meeting))
+      .executeTakeFirstOrThrow()
+  ).completedOn
+
+test('a completion date after the adopting meeting is changed only after a question', async (t) => {
+  const office = await setUpMinutesToAdopt(t)
+  const {secretary, meeting, next} = office
+  await (await openRenderedForm(secretary, `${meeting}/minutes/completion`)).submit({completedOn: '21/1/2570'})
+  await recordNextMeeting(t, office, withCorrections)
+  const path = `${meeting}/minutes/confirmation`
+  const {version} = (await secretary.getJson(path)).json().form
+  const confirm = (confirmed: string) =>
+    secretary.postJson(path, {meetingId: extractIdFromPathEnd(next), version, confirmed})
+  const {error} = (await confirm('none')).json()
+  t.regex(String(error?.questions), /แล้วเสร็จเมื่อวันที่ 21 .*จะเปลี่ยนเป็นวันที่ 20 /)
+  t.is(await readCompletionDate(office), '2027-01-21')
+  await confirm(error?.confirmed)
+  t.is(await readCompletionDate(office), '2027-01-20')
+})
+
+test('a correction of the record keeps a completion date that the secretary typed', async (t) => {
+  const office = await setUpMinutesToAdopt(t)
+  const form = await openRenderedForm(office.secretary, `${office.meeting}/minutes/completion`)
+  t.is(await form.submit({completedOn: '16/1/2570'}), 'saved')
+  await office.record({ended: '12.00', reason: 'พิมพ์ผิด'})
+  t.is(await readCompletionDate(office), '2027-01-16')
+})
+
+test('sent minutes that change with the record say so, and are a task until the secretary notes it', async (t) => {
+  const {secretary, members, meeting, record, post} = await setUpMinutesToAdopt(t)
+  const findTask = () => findTodayTaskLinkingTo(secretary, `${meeting}/minutes#updated`)
+  const readAsMember = async () => (await members[0]?.client.get(`${meeting}/minutes`))?.text ?? ''
+  t.is(await findTask(), '')
+  t.notRegex(await readAsMember(), /หลังส่งให้กรรมการแล้ว/)
+  await record({ended: '12.00', reason: 'พิมพ์ผิด'})
+  t.regex(await findTask(), /เปลี่ยนแปลงหลังส่ง/)
+  t.deepEqual(await listHtmlValidationErrors((await secretary.get(`${meeting}/minutes`)).text), [])
+  await post(`${meeting}/minutes/update-note`)
+  t.is(await findTask(), '')
+  t.regex(await readAsMember(), /หลังส่งให้กรรมการแล้ว/)
 })

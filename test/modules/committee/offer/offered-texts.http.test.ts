@@ -7,7 +7,7 @@ import {insertTestAgreement} from '../../../support/modules/performance/agreemen
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {openRenderedForm} from '../../../support/pages/long-form.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {listTodayRows} from '../../../support/services/tasks.ts'
+import {findTodayTaskLinkingTo, listTodayRows} from '../../../support/services/tasks.ts'
 
 async function committee(t: ExecutionContext) {
   const office = await setUpCommitteeWithMembers(t)
@@ -91,13 +91,58 @@ test('a sent item stays until its secretary takes the order’s change, of which
   t.is(await findTask(), undefined)
 })
 
-test('the secretary is told when a discarded order leaves an agenda that was sent', async (t) => {
-  const {deps, hr, order, secretary, row, send, findTask} = await placedOrder(t)
+test('the secretary is told plainly that a discarded order has left an agenda that was sent', async (t) => {
+  const {deps, hr, order, secretary, meeting, item, add, row, send, findTask} = await placedOrder(t)
   await send()
+  await add('สอง')
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   await postAcceptedForm(t, hr, `${order}/discard`, {reason: 'ไม่ออกคำสั่ง', version: String(version)})
   t.is((await row()).state, 'withdrawn')
-  t.regex((await secretary.get(String(await findTask()))).text, /เจ้าของเรื่องยกเลิกเรื่องนี้แล้ว/)
+  t.is(await findTask(), undefined)
+  const givenUp = /เจ้าของเรื่องยกเลิกหรือถอนเรื่องแล้ว วาระนี้จึงถูกถอน/
+  t.regex(await findTodayTaskLinkingTo(secretary, item), givenUp)
+  t.regex((await secretary.get(item)).text, givenUp)
+  const {action, hidden} = (await secretary.getJson(meeting)).json().unseen.seen
+  await postAcceptedForm(t, secretary, action, {upTo: hidden[0].value})
+  t.is(await findTodayTaskLinkingTo(secretary, item), '')
+})
+
+test('an item under discussion stays when its order is discarded, and the secretary is told so', async (t) => {
+  const {deps, hr, order, secretary, item, row, send} = await placedOrder(t)
+  await send()
+  await deps.db.updateTable('meeting').set({state: 'open'}).execute()
+  await deps.db.updateTable('agendaItem').set({state: 'open'}).execute()
+  const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+  await postAcceptedForm(t, hr, `${order}/discard`, {reason: 'ไม่ออกคำสั่ง', version: String(version)})
+  t.is((await row()).state, 'open')
+  t.regex(await findTodayTaskLinkingTo(secretary, item), /วาระนี้ยังอยู่ในระเบียบวาระ/)
+})
+
+test('an outdated reworded item is flagged on its pages, and today’s notice waits until it is checked', async (t) => {
+  const {secretary, meeting, item, add, edit} = await placedOrder(t)
+  await edit({background: 'เลื่อนให้หนึ่งราย'})
+  await add('สอง')
+  const listWarnings = () =>
+    Promise.all(
+      [item, meeting, `${meeting}/print`].map(async (path) =>
+        /ข้อมูลต้นทางเปลี่ยนไป/.test((await secretary.get(path)).text),
+      ),
+    )
+  const send = async () =>
+    (await secretary.post(`${meeting}/notice`, {letter: 'มห 1', sentOn: '15/1/2570', version: '1'})).status
+  t.deepEqual(await listWarnings(), [true, true, true])
+  t.is(await send(), 409)
+  t.is(await edit({'difference:background': 'keep'}), 'saved')
+  t.deepEqual(await listWarnings(), [false, false, false])
+  t.is(await send(), 303)
+})
+
+test('a notice of an earlier date is recorded despite an outdated item, which becomes a task', async (t) => {
+  const {secretary, add, edit, send, findTask} = await placedOrder(t)
+  await edit({background: 'เลื่อนให้หนึ่งราย'})
+  await add('สอง')
+  await send()
+  t.regex((await secretary.get((await findTask()) ?? '/')).text, /จำนวน 2 ราย/)
 })
 
 test('an item that is carried over catches up with what changed in its order meanwhile', async (t) => {
