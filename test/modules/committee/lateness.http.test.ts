@@ -45,6 +45,13 @@ async function minutesAfterDeadline(t: ExecutionContext, {there = 6, typedOn = '
   return {...office, expectState}
 }
 
+test('a completion date that the secretary typed stays when a reason for absence is added', async (t) => {
+  const {deps, expectState, secretary, meeting} = await minutesAfterDeadline(t, {there: 5})
+  await createFormSubmitterForLink(t, secretary, `${meeting}/minutes/completion`).send({completedOn: '2027-01-18'})
+  await (await expectState('undecided')).send({answer: 'cannot', reason: 'ติดราชการ'})
+  t.deepEqual(await deps.db.selectFrom('minutes').select('completedOn').execute(), [{completedOn: '2027-01-18'}])
+})
+
 test('adding a member’s reason for absence after the deadline makes the minutes late, unless the secretary enters an earlier completion date', async (t) => {
   const {expectState, secretary, versionOf} = await minutesAfterDeadline(t, {there: 5})
   await (await expectState('undecided')).send({answer: 'cannot', reason: 'ติดราชการ'})

@@ -54,7 +54,7 @@ export const committeeCopies: Copy[] = [
   {
     what: 'minutes that were sent and are not confirmed, from the record of the meeting',
     follows: 'listener',
-    test: 'modules/committee/minutes/minutes-as-recorded.http.test.ts',
+    test: 'modules/committee/minutes/adoption.http.test.ts',
   },
   {what: 'confirmed minutes', stays: 'A meeting has adopted this text, and only a later resolution amends it.'},
   {

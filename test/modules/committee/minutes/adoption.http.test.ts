@@ -133,14 +133,6 @@ test('a completion date after the adopting meeting is changed only after a quest
   t.is(await readCompletionDate(office), '2027-01-20')
 })
 
-test('a correction of the record keeps a completion date that the secretary typed', async (t) => {
-  const office = await setUpMinutesToAdopt(t)
-  const form = await openRenderedForm(office.secretary, `${office.meeting}/minutes/completion`)
-  t.is(await form.submit({completedOn: '16/1/2570'}), 'saved')
-  await office.record({ended: '12.00', reason: 'พิมพ์ผิด'})
-  t.is(await readCompletionDate(office), '2027-01-16')
-})
-
 test('sent minutes that change with the record say so, and are a task until the secretary notes it', async (t) => {
   const {secretary, members, meeting, record, post} = await setUpMinutesToAdopt(t)
   const findTask = () => findTodayTaskLinkingTo(secretary, `${meeting}/minutes#updated`)

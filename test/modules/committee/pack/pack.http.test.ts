@@ -198,7 +198,8 @@ test('a corrected enclosure replaces the old one in a new pack version, which th
   await postAcceptedForm(t, member.client, seen.action, {upTo: seen.hidden[0].value})
   t.deepEqual(await changed(member.client), [secret], 'it came after he had opened the page')
   t.deepEqual(await changed(recused.client), [first])
-  t.is((await secretary.post(seen.action, {upTo: seen.hidden[0].value})).status, 403)
+  await postAcceptedForm(t, secretary, seen.action, {upTo: seen.hidden[0].value})
+  t.deepEqual(await changed(recused.client), [first], 'the secretary acknowledges nothing for a member')
 
   await postAcceptedForm(t, secretary, `${first}/papers/${papers[0].id}/removal`)
   t.is((await member.client.get(old.href)).status, 404, 'its earlier version goes with it')
