@@ -66,7 +66,7 @@ export const engagementDependentTables: readonly DependentTable[] = [
   childTableFactory('tortCase', 'caseId')('tortStep', {subjects: [tortStepFileSubject]}),
   engagementChild('matrixRow'),
   engagementChild('matrixLink'),
-  engagementChild('engagementReport'),
+  engagementChild('engagementReport', {subjects: ['EngagementReport']}),
   childTableFactory('engagementReport', 'reportId')('reportOrder', {subjects: ['ReportOrder']}),
 ]
 
