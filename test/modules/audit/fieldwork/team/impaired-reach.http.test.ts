@@ -74,7 +74,7 @@ test('an auditor with a relative at an agency cannot register, correct, follow u
   const {auditor, chief, agency, finding, impair} = await inCharge(t)
   await impair()
   const version = '1'
-  const followed = {onDay: '5/1/2570', words: 'คืนบางส่วน', returned: '1,000', version}
+  const followed = {onDay: '5/1/2570', words: 'ติดตามแล้ว', version}
   const answers = [
     await auditor.client.post(others, externalFindingInput(agency, {sourceLetter: 'ตผ 2'})),
     await auditor.client.post(
