@@ -95,7 +95,7 @@ export function createInvariantGuard({db, today, invariants, earlier, formFields
       await effect()
       if (known) return []
       await flush()
-      const found = (await findTouched(from)).filter(({asks}) => !asks)
+      const found = (await findTouched(from)).filter(({asks, isTolerated}) => !asks && !isTolerated)
       if (found.length === 0) return []
       // The numbers of later effects can change when this one is held.
       for (const later of earlier.afterEffect.keys()) if (later > number) earlier.afterEffect.delete(later)
@@ -112,7 +112,12 @@ export function createInvariantGuard({db, today, invariants, earlier, formFields
         db,
         (await findTouched(0, true)).filter(({asks}) => !asks),
       )
-      const found = await findTouched(0)
+      const touched = await findTouched(0)
+      await storeViolations(
+        db,
+        touched.filter(({isTolerated}) => isTolerated),
+      )
+      const found = touched.filter(({isTolerated}) => !isTolerated)
       if (found.length === 0) return []
       if (!earlier.atEnd) {
         earlier.atEnd = found

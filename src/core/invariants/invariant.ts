@@ -17,6 +17,8 @@ export type Violation = {
   size?: number
   /** Set if the office may really mean it. A form then asks a question, and nothing is refused. */
   asks?: true
+  /** Set if a program's promised input can cause it. It is stored without a question, and becomes a task. */
+  isTolerated?: true
   /** Set for a fact that is entered twice. It is refused even when a signed paper is recorded. */
   isDuplicate?: true
 }
@@ -118,7 +120,7 @@ export function defineInvariant<State, S extends Subject>(invariant: Invariant<S
     listProblems: (today: Day, after: State, before?: State): Problem[] =>
       toProblems(
         selectWorsened(invariant.check(after, today), before ? invariant.check(before, today) : []).filter(
-          ({asks}) => !asks,
+          ({asks, isTolerated}) => !asks && !isTolerated,
         ),
         (each) => findChangedField(each, after, before),
       ),
