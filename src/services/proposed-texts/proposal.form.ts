@@ -75,8 +75,9 @@ export function createFormProposals<Row extends object, R extends object = Row>(
           /\n/.test(value) &&
           /\n/.test(`${proposal}`)
         const offered = choices.filter((each) => each !== 'apply' || canApply)
+        const note = proposal === null && texts.notesWithoutProposal?.[part]
         const shown = difference && {
-          notes: describeDifference(texts, part, difference, t, ctx.state.lang),
+          notes: note ? [t(note)] : describeDifference(texts, part, difference, t, ctx.state.lang),
           choices: offered.map((value) => ({
             value,
             label: t(`proposedText.choice.${value}`),

@@ -30,6 +30,8 @@ type Declaration<T extends TableName, S extends Subject, V extends Values, D = D
   formPath(row: RowOf<T>, part: string): string
   /** Formats a date or an amount for the list of differences. */
   format?(part: string, value: string, lang: Lang): string
+  /** The message keys that explain why a part has no proposal any more. They replace its list of differences. */
+  notesWithoutProposal?: Readonly<Record<string, string>>
   /** Set if the texts must not be empty, so that emptying one brings the proposal back. */
   isRestoredWhenEmptied?: true
   /** Finds the sent records whose source has changed. It needs `freeze`. Omit it if the source is locked by then. */
@@ -181,7 +183,7 @@ export function defineProposedTexts<T extends TableName, S extends Subject, V ex
 /** The declared texts of any record. Its methods take that record's row. */
 export type ProposedTexts<Row = never> = Pick<
   Declaration<TableName, Subject, Values>,
-  'name' | 'table' | 'record' | 'label' | 'format' | 'touchedBy'
+  'name' | 'table' | 'record' | 'label' | 'format' | 'notesWithoutProposal' | 'touchedBy'
 > & {
   editedBy: string
   isOpen(row: Row): boolean
