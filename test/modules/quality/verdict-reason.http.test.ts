@@ -16,10 +16,12 @@ test('a verdict that departs from the office’s bands needs a reason, which the
   const conclude = (values: Record<string, string>, status = 303) =>
     resubmitForm(t, chief, `${page}/conclusion`, {summary: 'สรุป', ...values}, status)
   t.regex(extractFormErrors(await conclude({verdict: 'ดีมาก'}, 422)), /“ดี”/)
-  await conclude({verdict: 'ดี'})
+  await conclude({verdict: 'ดี', verdictReason: 'ตามคะแนน'})
+  t.notRegex(await pageText(chief.client, `${page}/print`), /ต่างจากช่วงคะแนน/)
   await postAndAssertAccepted(t, chief, `${page}/reopening`)
   await conclude({verdict: 'ดีมาก', verdictReason: 'แก้ข้อบกพร่องครบแล้ว'})
   for (const path of [page, `${page}/print`]) t.regex(await pageText(chief.client, path), /แก้ข้อบกพร่องครบแล้ว/, path)
+  t.regex(await pageText(chief.client, `${page}/print`), /ต่างจากช่วงคะแนนของหน่วยงาน ซึ่งให้ผลเป็น “ดี”/)
 })
 
 test('the list shows the score of an assessment that has no verdict', async (t) => {

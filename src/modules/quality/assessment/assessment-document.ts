@@ -32,6 +32,8 @@ export type AssessmentReportData = {
   earlier: readonly EarlierImprovement[]
   /** The external assessors who were still on the team when the assessment was completed. */
   team: readonly Assessor[]
+  /** The office's band for the score, if the verdict departs from it. */
+  departedBand: {th: string} | undefined
 }
 
 type Assessor = Pick<AssessorTable, 'name' | 'post' | 'office'> & {leads: boolean}
@@ -158,7 +160,7 @@ function buildAssessorRows({row, scores, team}: AssessmentReportData) {
 }
 
 function buildFactRows(reported: AssessmentReportData) {
-  const {row, by, scores} = reported
+  const {row, by, scores, departedBand} = reported
   const result = calculateAssessmentResult(scores, by.scale)
   const verdict = getManuallyEnteredVerdict(row, scores)
   const score = result ? `ร้อยละ ${result.percent.toFixed(1)}` : row.statedScore && `คะแนน ${row.statedScore}`
@@ -167,6 +169,9 @@ function buildFactRows(reported: AssessmentReportData) {
     ...buildAssessorRows(reported),
     describeDates(row),
     {label: resultLabel, value: verdict && score ? `${verdict} (${score})` : (verdict ?? score ?? '-')},
+    ...(departedBand
+      ? [{label: 'เทียบกับช่วงคะแนน', value: `ผลการประเมินต่างจากช่วงคะแนนของหน่วยงาน ซึ่งให้ผลเป็น “${departedBand.th}”`}]
+      : []),
     ...(row.verdictReason ? [{label: reasonLabel, value: row.verdictReason}] : []),
     ...(row.verdictByName ? [{label: 'ผู้สรุปผลการประเมิน', value: row.verdictByName}] : []),
   ]

@@ -9,7 +9,7 @@ import {
   listAssessmentImprovements,
   readEarlierImprovements,
 } from '../improvement/improvement.store.ts'
-import {findScoreBandForPercent} from '../standard/bands.ts'
+import {findScoreBandForPercent, isBandName} from '../standard/bands.ts'
 import {readVerdictScoreBands} from '../standard/edition-choice.store.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import type {AssessmentReportData} from './assessment-document.ts'
@@ -31,6 +31,7 @@ export const readAssessmentReportData = async (
     row.completedOn,
   ),
   team: await readAssessmentAuthors(db, row),
+  departedBand: await loadDepartedBand(db, row),
 })
 
 export async function readAssessmentAuthors(
@@ -53,4 +54,11 @@ export async function loadScoreBand(db: Reader, {id, unitId, edition}: QualityAs
   const by = requireStandardsEdition(edition)
   const result = calculateAssessmentResult(await scoresOfAssessments(db, [id]), by.scale)
   return result ? findScoreBandForPercent(await readVerdictScoreBands(db, unitId, by), result.percent) : undefined
+}
+
+/** Finds the band from which a verdict departs. A verdict without a reason was stated before the office had this band. */
+async function loadDepartedBand(db: Reader, row: QualityAssessmentTable) {
+  if (!row.verdict || !row.verdictReason) return undefined
+  const band = await loadScoreBand(db, row)
+  return band && !isBandName(band, row.verdict) ? band : undefined
 }
