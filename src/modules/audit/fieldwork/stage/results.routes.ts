@@ -59,7 +59,12 @@ const findingRowFields = {
 const {purpose, source, workDone, conclusion} = workingPaperFields
 const paperRowFields = {purpose, source, workDone, conclusion}
 const rowFields = {
-  result: field.prose(8000, {label: 'paper.result', help: 'stage.help.result', optional: true}),
+  result: field.prose(8000, {
+    label: 'paper.result',
+    help: 'stage.help.result',
+    optional: true,
+    neededWhen: 'stage.needed.signature',
+  }),
   files: attachAndSignFields.files,
   ...paperRowFields,
   ...findingRowFields,
@@ -128,7 +133,7 @@ export function resultsRoutes(router: Routes, deps: Deps): void {
     check: ({rows = [], sign}, read) => [
       ...rows.flatMap((row) =>
         [
-          ...listMissingFields(read, row, sign).map((name) => buildFieldError(name, 'form.required')),
+          ...validateRequiredFields(read, row, sign),
           ...validateFindingAmounts({toReturn: row.toReturn, returned: row.returned}),
         ].map((problem) => ({...problem, field: rowField(problem.field, row.key)})),
       ),
@@ -153,13 +158,18 @@ function hasTyped({procedures}: Loaded, row: Row, fields: object): boolean {
 
 const isStarted = (read: Loaded, row: Row): boolean => hasTyped(read, row, rowFields)
 
-function listMissingFields(read: Loaded, row: Row, sign: boolean | undefined): string[] {
+/** These fields are otherwise optional, so each error says what needs the field. */
+function validateRequiredFields(read: Loaded, row: Row, sign: boolean | undefined) {
   if (!isStarted(read, row)) return []
+  const forFinding: string[] = hasTyped(read, row, findingRowFields)
+    ? (['result', 'severity', 'agencyId'] as const).filter((name) => row[name] === null)
+    : []
+  const forSigning = sign ? missingWorkingPaperParts(row, row.files.length > 0) : []
   return [
-    ...(sign ? missingWorkingPaperParts(row, row.files.length > 0) : []),
-    ...(hasTyped(read, row, findingRowFields)
-      ? (['result', 'severity', 'agencyId'] as const).filter((name) => row[name] === null)
-      : []),
+    ...forSigning
+      .filter((name) => !forFinding.includes(name))
+      .map((name) => buildFieldError(name, 'stage.problem.neededToSign', {label: `paper.${name}`})),
+    ...forFinding.map((name) => buildFieldError(name, 'stage.problem.neededForFinding')),
   ]
 }
 

@@ -501,6 +501,7 @@ test('the results form saves every field of a finding, and a row in which only t
   const finding = {result: 'เบิกซ้ำ', severity: 'ต่ำ', category, toReturn: '4,200', returned: '5,000'}
   t.deepEqual(wrongFields(await form.post(ofRow(1, finding))), ['returned'])
   const typed = {...ofRow(0, {workDone: 'อ่านสัญญา 3 ฉบับ'}), ...ofRow(1, {...finding, returned: '200'})}
+  t.regex((await form.post({...typed, sign: 'yes'})).text, /ต้องระบุ “ผลการตรวจสอบ” ก่อนลงนาม/)
   t.is((await form.post(typed)).status, 303)
   t.like(await deps.db.selectFrom('finding').selectAll().execute(), [{category, toReturn: 420_000, returned: 20_000}])
   t.like(await deps.db.selectFrom('workingPaper').selectAll().orderBy('reference').execute(), [
