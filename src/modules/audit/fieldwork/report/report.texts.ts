@@ -67,6 +67,7 @@ export const orderTexts = defineProposedTexts({
     }
   },
   label: (part) => `report.order.${part}`,
+  notesWithoutProposal: {what: 'report.order.findingWithdrawn'},
   formPath: ({id, engagementId}: DraftOrder) => `${engagementReportPath(engagementId)}/orders/${id}/edit`,
   format: (part, value, lang) => (part === 'byWhen' ? formatDay(value, lang, 'long') : value),
 })

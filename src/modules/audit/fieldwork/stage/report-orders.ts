@@ -1,11 +1,15 @@
 // The rows of the reporting form that hold the report's orders, and the proposals for them and for the summary.
+
 import type {Deps, Tx} from '#core'
+import {pluckIds} from '#lib'
 import {createFormProposals, type ProposalAnswers} from '#services/proposed-texts'
 import {type FormProposals, field, type Input, rowField} from '#web'
 import type {EngagementReportTable, FindingTable} from '../../tables.ts'
 import {removeReportOrder, saveOrderProposedInReport} from '../report/report.actions.ts'
 import {reportOrderFields} from '../report/report.fields.ts'
+import {listDistributions} from '../report/report.store.ts'
 import {listDraftOrders, orderTexts, reportTexts, resolveOrder} from '../report/report.texts.ts'
+import {isOrderAboutFinding} from '../report/report.ts'
 import type {ErrorCollectingActionRunner} from './compose.ts'
 import {getRecordForFormRow} from './stage-form.ts'
 
@@ -14,7 +18,10 @@ export const orderRowFields = {
   byWhen: reportOrderFields.byWhen,
 }
 
-/** Loads the report's orders or, if it has none, proposes one for each finding under that finding's ID. */
+/**
+ * Loads the report's orders, and proposes one under the finding's ID for each finding that was sent after they were
+ * saved. An earlier finding without an order was left out deliberately, unless the report has no orders at all.
+ */
 export async function loadOrderRows(
   {db, clock}: Deps,
   report: EngagementReportTable,
@@ -24,7 +31,16 @@ export async function loadOrderRows(
   const resolve = <Row extends Parameters<typeof resolveOrder>[1]>(rows: Row[]) =>
     Array.fromAsync(rows, async (row) => ({...row, shown: await resolveOrder(db, row)}))
   const stored = (await resolve(await listDraftOrders(db, report, today))).filter(({shown}) => shown.what !== '')
-  if (stored.length > 0) return stored.map((row, at) => ({...row, number: at + 1, isStored: true}))
+  // IDs increase over time.
+  const lastOrderId = pluckIds(stored).sort().at(-1) ?? ''
+  const laterLetters = (await listDistributions(db, report.engagementId)).filter(
+    ({id, paper, way}) => id > lastOrderId && paper === 'draft-report' && way === 'letter',
+  )
+  const unordered = findings.filter(
+    (finding) =>
+      (finding.id > lastOrderId || laterLetters.some(({letterId}) => letterId && letterId === finding.letterId)) &&
+      !stored.some((order) => isOrderAboutFinding(order, finding)),
+  )
   const empty = {
     reportId: report.id,
     engagementId: report.engagementId,
@@ -33,12 +49,13 @@ export async function loadOrderRows(
     byWhen: null,
     writtenDay: null,
   }
-  return resolve(
-    findings.map(({id, number, agencyId}) => ({
+  const proposed = await resolve(
+    unordered.map(({id, number, agencyId}) => ({
       ...{...empty, id, number, position: number, agencyId},
       ...{findings: [id], findingIds: JSON.stringify([id]), isStored: false},
     })),
   )
+  return [...stored.map((row, at) => ({...row, number: at + 1, isStored: true})), ...proposed]
 }
 
 type OrderRow = Awaited<ReturnType<typeof loadOrderRows>>[number]
