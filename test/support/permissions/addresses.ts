@@ -746,6 +746,7 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /audits/requests/:id': answersAudits,
   'POST /audits/requests/:id/delivery': answersAudits,
   'GET /audits/findings/:id': answersAudits,
+  'GET /audits/findings/:id/letters': answersAudits,
   'GET /audits/findings/:id/response': answersAudits,
   'POST /audits/findings/:id/response': answersAudits,
   'POST /audits/findings/:id/response/files/:file/removal': answersAudits,

@@ -14,6 +14,7 @@ import {
   engagementPath,
   engagementStateSequence,
   engagementsPath,
+  findFieldworkSpan,
   isConsulting,
   isEngagementClosedOrCancelled,
   nextEngagementState,
@@ -285,11 +286,13 @@ function buildFactRows({engagement, file: {small}, openResponseDueOn}: Engagemen
   const stated = statedOn && statedOn !== responseDueOn ? t('engagement.fact.letterDueOn', {day: statedOn}) : null
   const dayFact = (key: string, day: string | null, note: string | null = null) =>
     day === null ? [] : [fact(t(`engagement.fact.${key}`), formatDay(day, lang, 'long'), {note})]
-  const scheduled = enclosingSpan(small.slot.flatMap(({fromDay, toDay}) => (fromDay && toDay ? {fromDay, toDay} : [])))
+  const span =
+    findFieldworkSpan(engagement) ??
+    enclosingSpan(small.slot.flatMap(({fromDay, toDay}) => (fromDay && toDay ? {fromDay, toDay} : [])))
   const hours = small.hours.reduce((sum, {amount}) => sum + (amount ?? 0), 0) / 60
   return [
     fact(t('engagement.fact.agency'), engagement.agencyName),
-    fact(t('engagement.fact.auditDates'), scheduled && formatDateSpan(scheduled, lang)),
+    fact(t('engagement.fact.auditDates'), span && formatDateSpan(span, lang)),
     fact(t('engagement.fact.personDays'), t('engagement.fact.days', {count: engagement.personDays}), {
       note: hours > 0 ? t('engagement.fact.hoursUsed', {hours}) : null,
     }),

@@ -79,3 +79,10 @@ export type EngagementBlocker = {message: Message; href: string}
  */
 export const formatAuditWorkPhrase = (title: string, verb = 'ตรวจสอบ'): string =>
   title.startsWith(verb) ? title : `${verb}เรื่อง ${title}`
+
+/** Returns the real period of fieldwork once it has ended. It then replaces the scheduled dates. */
+export const findFieldworkSpan = ({
+  startedOn,
+  fieldworkEndedOn,
+}: Pick<EngagementTable, 'startedOn' | 'fieldworkEndedOn'>) =>
+  startedOn && fieldworkEndedOn ? {fromDay: startedOn, toDay: fieldworkEndedOn} : null

@@ -1,15 +1,17 @@
 // What the audited agency has been sent: its letters, and the audit dates that they state.
 
-import type {Reader} from '#core'
+import {type Ability, can, type Reader} from '#core'
 import {type DocumentTemplate, findLastEditionNumber} from '#services/documents'
 import type {Day, Lang} from '#thai'
 import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts'
 import {enclosingSpan, formatDateSpan} from '../../planning/schedule/working-time.ts'
-import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
+import {findFieldworkSpan} from '../engagement/engagement.ts'
 import {auditNoticeLetter} from '../engagement/notice.page.ts'
 import {compareScheduledAndNotifiedDates, rescheduleLetter} from '../engagement/reschedule-letter.paper.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
 import {
+  type AgencyLetter,
   isArchivedForOneAgency,
   isFirstAgencyLetter,
   listDraftLetters,
@@ -20,7 +22,7 @@ import {coveringLetter} from './covering-letter.paper.ts'
 import {draftReportLetter} from './draft-letter.page.ts'
 import {engagementReportMemo} from './report.paper.ts'
 
-type ReceivedLetter = {
+export type ReceivedLetter = {
   name: string
   label: string
   template: DocumentTemplate
@@ -71,8 +73,39 @@ export async function listReceivedLetters(
   return letters
 }
 
-/** Formats the audit dates of the agency's last letter. Dates that were moved since are not shown before their letter. */
+/**
+ * Lists the sent letters about a finding, for an agency that has no page of the audit's notice. A letter is left out
+ * unless the reader may see all of its findings.
+ */
+export async function listFurtherLettersOnFinding(
+  db: Reader,
+  ability: Ability,
+  {id, engagementId}: {id: string; engagementId: string | null},
+): Promise<ReceivedLetter[]> {
+  const engagement = engagementId && (await engagementById(db, engagementId))
+  if (!engagement) return []
+  const select = (letters: AgencyLetter[], name: string, label: string, template: DocumentTemplate) =>
+    letters.flatMap(({id: subjectId, entry, findings}) =>
+      entry &&
+      subjectId !== engagement.id &&
+      findings.some((finding) => finding.id === id) &&
+      findings.every((finding) => can(ability, 'answer', 'Finding', finding))
+        ? {name, label, template, subjectId, entry}
+        : [],
+    )
+  return [
+    ...select(await listDraftLetters(db, engagement), 'draft', 'distribution.paper.draft-report', draftReportLetter),
+    ...select(await listResultLetters(db, engagement), 'result', 'auditee.letters.result', coveringLetter),
+  ]
+}
+
+/**
+ * Formats the audit dates of the agency's last letter, or the real dates once fieldwork has ended. Dates that were moved
+ * are not shown before their letter.
+ */
 export async function formatNotifiedDates(db: Reader, engagement: EngagementRow, today: Day, lang: Lang) {
+  const fieldwork = findFieldworkSpan(engagement)
+  if (fieldwork) return formatDateSpan(fieldwork, lang)
   const dates = await compareScheduledAndNotifiedDates(db, engagement, today)
   if (!dates) return null
   const span = dates.differs ? null : enclosingSpan(await listSlotsTrimmedAtDeparture(db, engagement, today))

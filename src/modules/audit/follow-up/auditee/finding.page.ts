@@ -3,6 +3,7 @@ import type {SuccessorUnit} from '#modules/personnel'
 import type {FileView} from '#services/files'
 import {daysBetween, formatDay} from '#thai'
 import {confirmButton, fact, type PageViewerContext} from '#web'
+import type {ReceivedLetter} from '../../fieldwork/report/received-letters.ts'
 import {buildResponseView} from '../finding/answer/answer.page.ts'
 import {formatFindingAmounts} from '../finding/balance.ts'
 import {buildFindingEditionView} from '../finding/edition/edition.page.ts'
@@ -10,8 +11,15 @@ import {displayedFindingParts} from '../finding/finding.ts'
 import type {FollowUpFindingRow} from '../finding/follow-up/follow-up.store.ts'
 import {isCorrectiveActionUnderWay, isFindingInFollowUp, isGovernorOrderEntry} from '../finding/follow-up/follow-up.ts'
 import {externalReplyDueOn} from '../finding/others/others.ts'
-import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
-import {findingStateHasAgencyDeadline, formatAgencyMergerNote} from './notice.page.ts'
+import {buildReceiptsCard} from '../finding/receipt/receipt.page.ts'
+import type {
+  FindingEditionTable,
+  FindingReceiptTable,
+  FindingResponseTable,
+  FollowUpKind,
+  FollowUpTable,
+} from '../finding/tables.ts'
+import {buildLetterRows, findingStateHasAgencyDeadline, formatAgencyMergerNote} from './notice.page.ts'
 import {
   agencyAuditsPath,
   agencyFindingPath,
@@ -67,6 +75,8 @@ export type AgencyFindingPageData = {
   finding: FollowUpFindingRow
   responses: FindingResponseTable[]
   followUps: FollowUpTable[]
+  receipts: FindingReceiptTable[]
+  letters: ReceivedLetter[]
   /** The finding's issued amendments and withdrawals, without drafts. */
   editions: FindingEditionTable[]
   files: ReadonlyMap<string, FileView[]>
@@ -149,6 +159,8 @@ export function agencyFindingPage(read: AgencyFindingPageData, reader: PageViewe
     progress: acts ? `${path}/progress` : null,
     extension: acts && finding.extensionAskedOn === null ? `${path}/extension` : null,
     percent: percent === null ? null : {id: 'done', label: t('auditee.finding.progress'), percent, note: null},
+    letters: buildLetterRows(read.letters, path, reader),
+    receipts: buildReceiptsCard(finding, read.receipts, reader),
     steps: followUps
       .toSorted((a, b) => a.onDay.localeCompare(b.onDay))
       .reverse()

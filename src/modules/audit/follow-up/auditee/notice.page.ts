@@ -2,6 +2,7 @@ import type {SuccessorUnit} from '#modules/personnel'
 import {daysBetween, formatDay} from '#thai'
 import {buildPager, callout, fact, type PageViewerContext, pageHead, withQuery} from '#web'
 import type {DocumentRequestTable} from '../../fieldwork/engagement/tables.ts'
+import type {ReceivedLetter} from '../../fieldwork/report/received-letters.ts'
 import {documentRequestBadge} from '../../fieldwork/request/document-request.page.ts'
 import type {DocumentRequestRow} from '../../fieldwork/request/document-request.store.ts'
 import type {AgencyFindingRow, AuditNoticeRow, listOrdersToAgency} from './notice.store.ts'
@@ -23,7 +24,7 @@ export const noticePageSize = 50
 /** The maximum number of pending document requests, and of open findings, on the agency's start page. */
 export const maxPendingAgencyItems = 100
 
-const statusBadge = (row: Pick<AuditNoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}: PageViewerContext) => {
+const statusBadge = (row: AuditNoticeRow, {t}: PageViewerContext) => {
   const state = getAuditStatusForAgency(row)
   return {tone: agencyAuditStatusTones[state], label: t(`auditee.state.${state}`)}
 }
@@ -135,10 +136,18 @@ export const formatAgencyMergerNote = (
     : t('auditee.agencyClosed', {agency: agencyName, day})
 }
 
+export const buildLetterRows = (letters: readonly ReceivedLetter[], pagePath: string, {t}: PageViewerContext) =>
+  letters.map(({name, label, entry: {letter, sentOn}}) => ({
+    href: withQuery(`${pagePath}/letters`, {name}),
+    label: t(label),
+    letter,
+    sentOn,
+  }))
+
 type NoticeRead = {
   notice: AuditNoticeRow
   auditDates: string | null
-  letters: {name: string; label: string; entry: {letter: string; sentOn: string}}[]
+  letters: ReceivedLetter[]
   requests: DocumentRequestTable[]
   findings: AgencyFindingRow[]
   orders: Awaited<ReturnType<typeof listOrdersToAgency>>
@@ -178,12 +187,7 @@ export function auditNoticePage(
       ...dayFact('auditee.notice.closedOn', notice.closedOn),
       ...dayFact('auditee.notice.cancelledOn', notice.cancelledOn),
     ],
-    letters: letters.map(({name, label, entry: {letter, sentOn}}) => ({
-      href: withQuery(`${auditeeNoticePath(notice.id)}/letters`, {name}),
-      label: t(label),
-      letter,
-      sentOn,
-    })),
+    letters: buildLetterRows(letters, auditeeNoticePath(notice.id), reader),
     requests: requests.map((row) => requestItem(row, notice.state, reader)),
     findings: findings.map((row) => findingItem(row, reader)),
     since: items.length > 0 ? {tone: 'attention', title: t('edition.sinceDecision'), text: null, items} : null,

@@ -41,6 +41,19 @@ const notices = (db: Reader, ability: Ability) =>
       'engagement.destroyedOn',
     ])
     .select(agencyColumns)
+    .select(({selectFrom}) =>
+      selectFrom('finding')
+        .leftJoin('findingResponse as waiting', (join) =>
+          join.onRef('waiting.findingId', '=', 'finding.id').on('waiting.confirmedOn', 'is', null),
+        )
+        .select('finding.id')
+        .whereRef('finding.engagementId', '=', 'engagement.id')
+        .where('finding.state', 'in', openFindingStates)
+        .where((where) => where('finding.state', '=', 'issued').or('waiting.id', 'is not', null))
+        .where(visible(ability, 'answer', 'Finding', 'finding'))
+        .limit(sql.lit(1))
+        .as('unansweredId'),
+    )
     .where(visible(ability, 'read', 'AuditNotice', 'engagement'))
 
 export type AuditNoticeRow = Awaited<ReturnType<typeof listAuditNotices>>[number]

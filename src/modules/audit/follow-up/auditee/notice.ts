@@ -11,7 +11,7 @@ export const agencyRequestPath = (id: string): string => `${agencyAuditsPath}/re
 export const agencyFindingPath = (id: string): string => `${agencyAuditsPath}/findings/${id}`
 
 export type AuditStatusForAgency =
-  'notified' | 'audited' | 'response' | 'reported' | 'follow-up' | 'ended' | 'cancelled'
+  'notified' | 'audited' | 'response' | 'awaiting-report' | 'reported' | 'follow-up' | 'ended' | 'cancelled'
 
 const states = {
   planned: 'notified',
@@ -19,28 +19,32 @@ const states = {
   'programme-approved': 'notified',
   fieldwork: 'audited',
   'draft-report': 'audited',
-  response: 'response',
   'final-report': 'reported',
   'follow-up': 'follow-up',
   closed: 'ended',
   cancelled: 'cancelled',
-} as const satisfies Record<EngagementTable['state'], AuditStatusForAgency>
+} as const satisfies Record<Exclude<EngagementTable['state'], 'response'>, AuditStatusForAgency>
 
 /**
  * Returns the audit's status as shown to the agency, labelled by `auditee.state.<state>`. A report that awaits the
  * governor's decision is not revealed.
  */
-export const getAuditStatusForAgency = ({
+export function getAuditStatusForAgency({
   state,
   kind,
   reportDecidedOn,
-}: Pick<EngagementTable, 'state' | 'kind' | 'reportDecidedOn'>): AuditStatusForAgency =>
-  state === 'final-report' && kind !== 'consulting' && reportDecidedOn === null ? 'response' : states[state]
+  unansweredId,
+}: Pick<EngagementTable, 'state' | 'kind' | 'reportDecidedOn'> & {unansweredId: string | null}): AuditStatusForAgency {
+  const isUndecided = state === 'final-report' && kind !== 'consulting' && reportDecidedOn === null
+  if (state !== 'response' && !isUndecided) return states[state]
+  return unansweredId ? 'response' : 'awaiting-report'
+}
 
 export const agencyAuditStatusTones = {
   notified: 'info',
   audited: 'info',
   response: 'attention',
+  'awaiting-report': 'info',
   reported: 'info',
   'follow-up': 'attention',
   ended: 'good',

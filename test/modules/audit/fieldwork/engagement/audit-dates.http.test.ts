@@ -9,6 +9,7 @@ import {
   submitLinkedForm,
   today,
 } from '../../../../support/modules/audit/engagement-walk.ts'
+import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {acceptScheduleInput, setUpUnscheduledEngagement} from '../../../../support/modules/audit/schedule.ts'
 import {open} from '../../../../support/modules/audit/stage-forms.ts'
 
@@ -28,6 +29,19 @@ test('the auditors see the scheduled dates, and the agency sees the dates of the
   const [notice, moved] = (await readPageJson(people.contact, own)).letters
   t.regex(await fetchPageText(people.contact, notice.href), /มห 1.*8 พฤศจิกายน/)
   t.regex(await fetchPageText(people.contact, moved.href), /มห 2.*15 พฤศจิกายน/)
+})
+
+test('once fieldwork has ended, the audit dates are the real ones', async (t) => {
+  const {deps, chief, people, engagement} = await setUpEngagementWithUsers(t)
+  await (await open(chief, `${engagement}/preparation`)).post({
+    fromDay: '8/11/2570',
+    toDay: '12/11/2570',
+    letter: 'มห 1',
+  })
+  const ended = {state: 'draft-report', startedOn: '2027-11-08', fieldworkEndedOn: '2027-11-09'} as const
+  await writeFixtureInTransaction(deps, (db) => db.updateTable('engagement').set(ended).execute())
+  t.regex(await fetchPageText(chief, engagement), /วันเข้าตรวจ 8–9 พ.ย. 2570/)
+  t.regex(await fetchPageText(people.contact, `/audits/${idFromPath(engagement)}`), /วันเข้าตรวจ 8–9 พ.ย. 2570/)
 })
 
 test('an agency opens each letter once it has been sent, and no other agency opens it', async (t) => {

@@ -1,4 +1,5 @@
 // The number and dates of a draft letter agree everywhere, also after a correction.
+
 import test from 'ava'
 import {listFindingSteps} from '#modules/audit/follow-up/finding/step/step.ts'
 import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
@@ -11,6 +12,7 @@ import {
   titles,
   titlesIn,
 } from '../../../../support/modules/audit/several-agencies.ts'
+import {openRenderedForm} from '../../../../support/pages/long-form.ts'
 import {checkAndListRuleResults, setToday} from '../../../../sweeps/duties/scenarios.ts'
 
 test('the first letter and a further letter treat their stated due dates alike, also in a correction', async (t) => {
@@ -156,4 +158,31 @@ test('a corrected title reaches the first letter only while the records say what
   const text = await letter()
   t.regex(text, /ที่ มห 99 .*ตรวจสอบเงินทดรอง/)
   t.notRegex(text, /เกณฑ์ใหม่/)
+})
+
+test('another agency opens the letter that sent its finding, and the audited agency does not', async (t) => {
+  const {head, stranger, ofLand, sendFirst, send} = await setUp(t)
+  await sendFirst()
+  await send(ofLand)
+  const {letters} = await readPageJson(stranger, `/audits/findings/${ofLand}`)
+  t.like(letters, [{letter: `มห ${ofLand}`}])
+  t.deepEqual(titlesIn(await fetchPageText(stranger, letters[0].href)), [titles[1]])
+  t.is((await head.client.get(letters[0].href)).status, 404)
+  t.is((await stranger.client.get(`/audits/findings/${ofLand}/letters?name=result`)).status, 404)
+})
+
+test('a finding that is sent after the report’s orders were saved gets a proposed order, unlike one that was left out', async (t) => {
+  const {chief, address, ofLand, sendFirst, send, add} = await setUp(t)
+  const leftOut = (await add({title: 'ไม่มีทะเบียนคุม'})).slice(-26)
+  await sendFirst()
+  const save = async (typed: Record<string, string> = {}) =>
+    (await openRenderedForm(chief.client, `${address}/reporting`)).submit({propose: '', ...typed})
+  const countOrders = async () => (await readPageJson(chief, `${address}/report`)).orders.length
+  t.is(await save({[`what-${leftOut}`]: ''}), 'saved')
+  const saved = await countOrders()
+  await send(ofLand)
+  const {fields} = (await readPageJson(chief, `${address}/reporting`)).form
+  t.deepEqual([`what-${ofLand}` in fields, `what-${leftOut}` in fields], [true, false])
+  for (const _ of [1, 2]) t.is(await save(), 'saved')
+  t.is(await countOrders(), saved + 1)
 })

@@ -61,6 +61,8 @@ test('an edited summary and edited orders show their differences, and block the 
   t.regex(await printClean(), /\(ร่าง\).*ยังไม่ควรลงนาม/)
 
   const [kept, withdrawn] = (await page()).orders
+  for (const path of [withdrawn.edit, `${address}/reporting`])
+    t.regex(await fetchPageText(chief, path), /ข้อตรวจพบของข้อเสนอนี้ถูกถอนแล้ว.*จะถูกลบออกจากรายงาน/)
   for (const [path, typed] of [
     [`${report}/edit`, {'difference:summary': 'apply'}],
     [kept.edit, {'difference:byWhen': 'keep'}],
@@ -89,4 +91,17 @@ test('the texts of a returned report that nobody edited follow the findings agai
     orders.map(({byWhen}: {byWhen: string}) => byWhen),
     ['30 มิถุนายน พ.ศ. 2570'],
   )
+})
+
+test('the agency is asked for a response only while one is missing, and cannot tell that the report was submitted', async (t) => {
+  const {head, engagementId, first, amends, issues, answers, save, sendsUp} = await setUp(t)
+  await issues(await amends(first))
+  const readStatus = async () => (await readPageJson(head, `/audits/${engagementId}`)).badge.label
+  const statuses = [await readStatus()]
+  await answers(first)
+  statuses.push(await readStatus())
+  await save()
+  await sendsUp()
+  statuses.push(await readStatus(), (await readPageJson(head, '/audits')).items[0].badge.label)
+  t.deepEqual(statuses, ['ขอคำชี้แจง', 'รอรายงานผล', 'รอรายงานผล', 'รอรายงานผล'])
 })
