@@ -6,6 +6,7 @@ import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {abilities} from './abilities.ts'
 import {runQueuedLedgerTests} from './analytics/analysis/analysis.actions.ts'
 import {exportHitsJob, exportRankingJob, ledgerTestJobName} from './analytics/analysis/analysis.ts'
+import {refreshDraftPapers} from './analytics/analysis/attached-results.actions.ts'
 import {backfillAnalysisCoverage} from './analytics/analysis/coverage.job.ts'
 import {loadHitsSheet} from './analytics/analysis/hits.sheet.ts'
 import {ledgerFindingTexts, refreshLedgerFindings} from './analytics/analysis/ledger-finding.texts.ts'
@@ -22,7 +23,7 @@ import {auditOverviewCards} from './cards.ts'
 import {documents} from './documents.ts'
 import {auditUnitRuleSubject} from './facts.ts'
 import {engagementAbilities} from './fieldwork/engagement/abilities.ts'
-import {engagementDateOrder} from './fieldwork/engagement/engagement.invariants.ts'
+import {engagementDateOrder, oneEngagementPerItem} from './fieldwork/engagement/engagement.invariants.ts'
 import {engagementRuleSubject} from './fieldwork/engagement/engagement.rule-subject.ts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
 import {createPopulationImportHandler} from './fieldwork/paper/sample.actions.ts'
@@ -43,6 +44,7 @@ import {buildFindingsImport} from './from-paper/finding-import.actions.ts'
 import {buildPlanItemsImport} from './from-paper/plan-import.actions.ts'
 import {panels} from './panels.ts'
 import {charterRuleSubject} from './planning/charter/charter.rule-subject.ts'
+import {longTermPlanYears} from './planning/long-term-plan/long-term-audit-plan.invariants.ts'
 import {annualPlanDateOrder, charterDateOrder, longTermPlanDateOrder} from './planning/planning.invariants.ts'
 import {buildUniverseImport} from './planning/universe/universe-import.actions.ts'
 import {records} from './records.ts'
@@ -114,15 +116,17 @@ export const audit: Module = {
   records,
   invariants: [
     engagementDateOrder,
+    oneEngagementPerItem,
     teamPeriods,
     charterDateOrder,
     longTermPlanDateOrder,
+    longTermPlanYears,
     annualPlanDateOrder,
     findingInvariant,
     tortCaseInvariant,
   ],
   proposedTexts: {
-    hears: ['Ledger'],
+    hears: ['Ledger', 'WorkingPaper'],
     async read() {
       const {reportTexts, orderTexts} = await import('./fieldwork/report/report.texts.ts')
       return [reportTexts, orderTexts, ledgerFindingTexts]
@@ -154,7 +158,8 @@ export const audit: Module = {
   listeners: (deps) => [
     tortAccessListener,
     dueDateListener,
-    {hears: ['Ledger', 'Finding'], listen: (tx, events) => refreshLedgerFindings(tx, deps, events)},
+    {hears: ['Ledger'], listen: refreshDraftPapers},
+    {hears: ['Ledger', 'WorkingPaper', 'Finding'], listen: (tx, events) => refreshLedgerFindings(tx, deps, events)},
   ],
   jobs: {
     'audit.renew-keys': rebuildAuditSortKeys,

@@ -9,7 +9,6 @@ import {
   lockLongTermPlans,
   longTermPlans,
 } from '../planning/long-term-plan/long-term-audit-plan.store.ts'
-import {findOverlappingPlan} from '../planning/long-term-plan/long-term-audit-plan.ts'
 import {
   annualAuditPlans,
   annualPlanEditions,
@@ -106,6 +105,7 @@ export async function withdrawLongTermPlanDecision(
   {state, ...more}: WithdrawalOptions,
 ): Promise<void> {
   const row = await longTermPlans.locked(tx, id, null)
+  await lockLongTermPlans(tx.db, row.unitId)
   await assertLongTermPlanUnused(tx.db, row)
   const [, ...earlier] = await listLongTermEditions(tx.db, row)
   const before = row.state === 'approved' && earlier.find((each) => each.state === 'superseded')
@@ -140,10 +140,5 @@ export async function reopenCharter(tx: Tx, id: string): Promise<void> {
 }
 
 export async function reopenLongTermPlan(tx: Tx, id: string): Promise<void> {
-  // While this long-term plan was rejected, another plan may have been created for the same years. Refuse to reopen it
-  // if they overlap.
-  const row = await longTermPlans.locked(tx, id, null)
-  const others = (await lockLongTermPlans(tx.db, row.unitId)).filter(({fromYear}) => fromYear !== row.fromYear)
-  if (findOverlappingPlan(others, row, [])) throw conflict('auditPaper.problem.laterEdition')
   await withdrawLongTermPlanDecision(tx, id, {state: 'proposed'})
 }

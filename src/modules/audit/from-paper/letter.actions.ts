@@ -24,13 +24,11 @@ import {
 import {
   findingResponses,
   listEffectiveFollowUps,
-  listFindingFollowUps,
   listFindingResponses,
 } from '../follow-up/finding/follow-up/follow-up.store.ts'
 import {
   deriveCompletionDates,
   isGovernorOrderEntry,
-  restartsCorrectiveAction,
   wouldMakeCompletionOnTime,
 } from '../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../follow-up/finding/tables.ts'
@@ -121,8 +119,6 @@ export async function recordProgressLetter(
   if (finding.state === 'issued') throw conflict('auditPaper.problem.answerFirst')
   const {doneOn: onDay, words, percent} = input
   assertPrecedesVerification(finding, onDay, percent)
-  const day = (await listFindingFollowUps(tx.db, id)).findLast(restartsCorrectiveAction)?.onDay ?? ''
-  if (percent === 100 && onDay < day) throw invalidField('doneOn', 'followUp.problem.beforeRestart', {day})
   const done = {
     percent,
     doneReportedOn: percent === 100 ? (finding.doneReportedOn ?? onDay) : null,

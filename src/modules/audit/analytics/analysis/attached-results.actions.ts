@@ -1,9 +1,10 @@
 // Attaches ledger test results to working papers, and drafts findings based on them.
 
-import {type Deps, type Tx, translator} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {type Deps, type RecordedEvent, rowById, type Tx, translator} from '#core'
+import {conflict, invalidField, notFound, orNotFound, pluckIds} from '#lib'
 import {parseFields} from '#web'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
+import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
 import {
   createWorkingPaper,
   lockWorkingPaperForEditing,
@@ -25,7 +26,7 @@ import {findTickSheet} from '../sampling/tick-sheet.ts'
 import {lockEngagementForLedgerTests} from './analysis.actions.ts'
 import {isSampleKind} from './analysis.ts'
 import {lastExplanationRevision} from './explanation.store.ts'
-import {applyAuditorExplanations, applyExplanationsToResults} from './explanation.ts'
+import {applyAuditorExplanations, applyExplanationsToResults, listExplainedLedgerIds} from './explanation.ts'
 import {draftLedgerFindingTexts} from './finding-text.ts'
 import {describeLedgerReconciliation, type LedgerWithResult, listNumberedHitsWithExplanations} from './hits.page.ts'
 import {saveLedgerFindingTexts} from './ledger-finding.texts.ts'
@@ -48,6 +49,17 @@ import {
 import type {LedgerFindingTable, LedgerResultTable} from './tables.ts'
 
 const t = translator('th')
+
+const toAttachment = (
+  ledger: LedgerTable,
+  result: ResultWithExplanations,
+  revision: number,
+): AttachedLedgerAnalysis => ({
+  id: result.id,
+  title: `${formatAnalysisName(result.kind, t)} · ${ledger.title}`,
+  sha256: hashOfResult(ledger, result),
+  ...(result.review && {revision}),
+})
 
 /**
  * Attaches results to a working paper, which returns to draft, or to a new working paper if `paperId` is null. A result
@@ -77,14 +89,7 @@ export async function attachResultsToWorkingPaper(
   const attached = parseAttachedLedgerResults(paper)
   const revision = await lastExplanationRevision(tx.db, ledger.id)
   const added = chosen
-    .map(
-      (result): AttachedLedgerAnalysis => ({
-        id: result.id,
-        title: `${formatAnalysisName(result.kind, t)} · ${ledger.title}`,
-        sha256: hashOfResult(ledger, result),
-        ...(result.review && {revision}),
-      }),
-    )
+    .map((result) => toAttachment(ledger, result, revision))
     .filter(({id, sha256}) => !attached.some((each) => each.id === id && each.sha256 === sha256))
   if (added.length === 0) throw invalidField('paperId', 'analysis.problem.inPaperAlready')
   const all = new Map([...attached, ...added].map((each) => [each.id, each]))
@@ -94,6 +99,34 @@ export async function attachResultsToWorkingPaper(
     after: {...(result !== paper.result && changes.after), analysis: added.map(({title}) => title)},
   })
   return paper.id
+}
+
+/**
+ * Lets unsigned working papers follow the explanations of their results. A result whose sentence the auditor has
+ * reworded stays as it was attached, and the paper's page shows the new numbers beside it.
+ */
+export async function refreshDraftPapers(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+  for (const ledgerId of listExplainedLedgerIds(events)) {
+    const ledger = orNotFound(await rowById(tx.db, 'ledger', ledgerId))
+    for (const {id, state} of await listWorkingPaperOptions(tx.db, ledger.engagementId))
+      if (state === 'draft') await refreshDraftPaper(tx, ledger, await workingPapers.locked(tx, id, null))
+  }
+}
+
+async function refreshDraftPaper(tx: Tx, ledger: LedgerTable, paper: WorkingPaperTable): Promise<void> {
+  const attached = parseAttachedLedgerResults(paper)
+  const own = (await ledgerResultsByIds(tx.db, pluckIds(attached))).filter(({ledgerId}) => ledgerId === ledger.id)
+  if (paper.state !== 'draft' || own.length === 0) return
+  const revision = await lastExplanationRevision(tx.db, ledger.id)
+  const all = new Map(attached.map((each) => [each.id, each]))
+  let text = paper.result
+  for (const result of await applyExplanationsToResults(tx.db, ledger, own)) {
+    const updated = await updateCountsInText(tx, ledger, text, attached, [result])
+    if (updated !== text) all.set(result.id, toAttachment(ledger, result, revision))
+    text = updated
+  }
+  if (text === paper.result) return
+  await workingPapers.change(tx, paper, {result: text, ledgerResults: JSON.stringify([...all.values()])}, 'edited')
 }
 
 /**

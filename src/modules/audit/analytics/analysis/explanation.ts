@@ -1,6 +1,6 @@
 // Determines which of the items flagged by a ledger test (hits) an auditor has explained as acceptable. An explanation
 // belongs to a test type and a set of rows, so it also applies when the test is rerun.
-import type {Reader} from '#core'
+import type {Reader, RecordedEvent} from '#core'
 import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {listHitExplanations} from './explanation.store.ts'
@@ -80,4 +80,10 @@ export function iterateUnexplainedRowGroups(result: ResultWithExplanations): Ite
   const hits: IteratorObject<number[]> = iterateHitLineNumbers(result) ?? [].values()
   const {review} = result
   return review ? hits.filter((lines) => !review.explained.has(hitKey({lines}))) : hits
+}
+
+/** Lists the ledgers on which these events have recorded or revoked an explanation. */
+export function listExplainedLedgerIds(events: readonly RecordedEvent[]): Set<string> {
+  const changes = events.filter(({type}) => type === 'audit.analysis.explained' || type === 'audit.analysis.reopened')
+  return new Set(changes.map(({subjectId}) => subjectId))
 }

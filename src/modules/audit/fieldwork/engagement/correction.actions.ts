@@ -2,7 +2,7 @@
 // hold copies of them.
 
 import {hasChangedFields, type Reader, type Tx} from '#core'
-import {conflict, invalid, type Problem} from '#lib'
+import {conflict, invalid, type Problem, pluckIds} from '#lib'
 import {
   archiveCorrectedLetter,
   archiveIssuedDocument,
@@ -12,6 +12,7 @@ import {
 import {listPaperEntries} from '#services/signatures'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
+import {listIssueDateProblems} from '../../follow-up/finding/finding.invariants.ts'
 import {findings, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {recordProgrammeSigner} from '../../from-paper/signer.actions.ts'
@@ -56,7 +57,7 @@ export async function loadEngagementCorrectionValues(db: Reader, row: Engagement
   return {values: all, names, approval, sent}
 }
 
-function validateResponseDates(
+function validateResponseDueDate(
   row: EngagementTable,
   next: EngagementTable,
   issued: FindingTable[],
@@ -65,8 +66,6 @@ function validateResponseDates(
   const {draftIssuedOn, responseDueOn} = next
   if (draftIssuedOn === null || responseDueOn === null) return []
   const problems: Problem[] = []
-  const [day] = issued.flatMap((each) => [each.respondedOn ?? today, each.lastFollowedUpOn ?? today]).sort()
-  if (day && day < draftIssuedOn) problems.push(buildFieldError('draftIssuedOn', 'auditPaper.problem.afterNext', {day}))
   // The agency has relied on the response due date, so the date cannot be brought forward into the past while a
   // response is pending.
   if (
@@ -101,7 +100,10 @@ export const engagementCorrection = engagements.correction({
     const typedIn = Object.fromEntries(changed.map((name) => [name, name]))
     const problems = [
       ...listStepDateProblems(tx.today, row, changes, typedIn),
-      ...validateResponseDates(row, next, issued, tx.today),
+      ...(next.draftIssuedOn
+        ? await listIssueDateProblems(tx, pluckIds(issued), next.draftIssuedOn, 'draftIssuedOn')
+        : []),
+      ...validateResponseDueDate(row, next, issued, tx.today),
     ]
     if (problems.length > 0) throw invalid(problems)
     const {reason} = input

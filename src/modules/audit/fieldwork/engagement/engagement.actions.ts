@@ -4,7 +4,7 @@ import {type Day, fiscalYearOf} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
 import {listOpenAuditUnits} from '../../planning/auditor/auditor.store.ts'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
-import {isAuditDropped, listEngagementsByLineage} from '../../planning/plan/carry-over.store.ts'
+import {isAuditDropped} from '../../planning/plan/carry-over.store.ts'
 import {requireTeamMember} from '../team/team.ts'
 import type {ConsultingAgreementInput, EngagementPlanInput, SpecialEngagement} from './engagement.fields.ts'
 import {
@@ -65,12 +65,8 @@ export const recordEngagementStep = (
   note: string | null,
 ) => engagementSteps.insert(tx, {engagementId, state, onDay, note, accountId: tx.actor.accountId})
 
-/**
- * @throws Refusal conflict: the plan item already has an engagement in any year, or the governor has dropped the item
- */
-export async function assertPlanItemHasNoEngagement({db}: Tx, unitId: string, lineageId: string): Promise<void> {
-  if ((await listEngagementsByLineage(db, unitId, [lineageId])).some(({state}) => state !== 'cancelled'))
-    throw conflict('engagement.problem.openedAlready')
+/** @throws Refusal conflict: the governor has dropped the plan item */
+export async function assertPlanItemNotDropped({db}: Tx, lineageId: string): Promise<void> {
   if (await isAuditDropped(db, lineageId)) throw conflict('carryOver.problem.dropped')
 }
 
@@ -83,8 +79,9 @@ export async function openPlannedEngagement(tx: Tx, lineageId: string): Promise<
   if (!found || !can(tx.ability, 'read', 'Engagement', found.plan)) throw notFound()
   const {plan, item} = found
   tx.require('lead', 'Engagement', plan)
-  await assertPlanItemHasNoEngagement(tx, plan.unitId, lineageId)
-  if (await engagements.one(tx.db, tx.ability, lineageId)) throw conflict('carryOver.problem.cancelled')
+  await assertPlanItemNotDropped(tx, lineageId)
+  if ((await engagements.one(tx.db, tx.ability, lineageId))?.state === 'cancelled')
+    throw conflict('carryOver.problem.cancelled')
   const {unitId, provinceId, fiscalYear} = plan
   const {what: title, kind, agencyId, personDays, objective} = item
   const planned = {title, agencyId, kind, personDays, fiscalYear, unitId, provinceId}

@@ -20,8 +20,8 @@ import {auditDocumentDistributions, listDistributions} from '../report/report.st
 import {backdateFirstTeam} from '../team/join-team.ts'
 import {buildEngagementEventSubject} from './authorship.ts'
 import {columnsClearedOnWithdrawal, dateColumnByState, deriveStateFromDates} from './correction.ts'
-import {assertPlanItemHasNoEngagement, lockOpenEngagement, recordEngagementStep} from './engagement.actions.ts'
-import {listStepDateProblems} from './engagement.invariants.ts'
+import {assertPlanItemNotDropped, lockOpenEngagement, recordEngagementStep} from './engagement.actions.ts'
+import {listLetterDateProblems, listStepDateProblems} from './engagement.invariants.ts'
 import {engagementById, engagements} from './engagement.store.ts'
 import {
   type EngagementBlocker,
@@ -147,7 +147,7 @@ export const engagementStageWithdrawal = engagements.withdrawal({
   async apply(tx, row, {reason}: ReasonOnlyInput) {
     const {id} = row
     const cleared = columnsClearedOnWithdrawal[row.state]!
-    if (row.state === 'cancelled') await assertPlanItemHasNoEngagement(tx, row.unitId, engagementLineageId(row))
+    if (row.state === 'cancelled') await assertPlanItemNotDropped(tx, engagementLineageId(row))
     const {papers, findings, small} = await readEngagementWithRelatedRecords(tx.db, row, tx.today)
     if ('startedOn' in cleared) {
       if (papers.length > 0 || findings.some(({state}) => state !== 'withdrawn'))
@@ -202,8 +202,9 @@ export async function notifyRescheduledDates(
   const row = await lockOpenEngagement(tx, id, 'lead', null)
   const days = await compareScheduledAndNotifiedDates(tx.db, row, tx.today)
   if (!days?.differs) throw conflict('engagement.newDays.same')
-  const day = days.last?.sentOn ?? row.notifiedOn ?? onDay
-  if (onDay > tx.today) throw invalidField('onDay', 'audit.problem.notYet')
+  const problems = listLetterDateProblems(tx.today, row, {paper: 'notice', sentOn: onDay})
+  if (problems.length > 0) throw invalid(problems)
+  const day = days.last?.sentOn ?? onDay
   if (onDay < day) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day})
   await recordLetterToAuditee(tx, row, 'notice', letter, onDay)
   const entry = (await listDistributions(tx.db, id)).at(-1)!

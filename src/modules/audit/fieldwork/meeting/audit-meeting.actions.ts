@@ -1,13 +1,7 @@
 import type {Tx} from '#core'
-import {invalidField} from '#lib'
 import {lockEngagementForTeam} from '../engagement/engagement.actions.ts'
 import type {MeetingInput} from './audit-meeting.fields.ts'
 import {auditMeetings} from './audit-meeting.store.ts'
-
-/** @throws Refusal invalid at `heldOn`: in the future */
-function assertNotInFuture(tx: Tx, {heldOn}: Pick<MeetingInput, 'heldOn'>): void {
-  if (heldOn > tx.today) throw invalidField('heldOn', 'audit.problem.notYet')
-}
 
 /**
  * Records an opening or closing meeting.
@@ -20,7 +14,6 @@ export async function recordAuditMeeting(
   {version: _, ...input}: MeetingInput,
 ): Promise<string> {
   const {unitId} = await lockEngagementForTeam(tx, engagementId)
-  assertNotInFuture(tx, input)
   return auditMeetings.add(tx, {...input, engagementId, unitId}, 'recorded')
 }
 
@@ -35,7 +28,6 @@ export async function changeAuditMeeting(
 ): Promise<void> {
   await lockEngagementForTeam(tx, engagementId)
   const row = await auditMeetings.locked(tx, id, version, {engagementId})
-  assertNotInFuture(tx, input)
   await auditMeetings.change(tx, row, input)
 }
 

@@ -1,16 +1,18 @@
 // Records and corrects the further letters of an audit, each of which goes to one agency.
 
 import type {Deps, Tx} from '#core'
-import {conflict, invalid, orNotFound, type Problem} from '#lib'
+import {conflict, invalid, orNotFound, type Problem, pluckIds} from '#lib'
 import {archiveCorrectedLetter, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {requireLedgerFindingsReviewed} from '../../analytics/analysis/ledger-finding.texts.ts'
 import {askAboutPastCompletionDates} from '../../follow-up/finding/draft/draft.actions.ts'
+import {listIssueDateProblems} from '../../follow-up/finding/finding.invariants.ts'
 import {findings} from '../../follow-up/finding/finding.store.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
 import {buildEngagementEventSubject} from '../engagement/authorship.ts'
 import {lockEngagementForTeam, lockOpenEngagement} from '../engagement/engagement.actions.ts'
+import {listLetterDateProblems} from '../engagement/engagement.invariants.ts'
 import {engagementById, engagements} from '../engagement/engagement.store.ts'
 import {defaultResponseDueDate} from '../engagement/response-deadline.ts'
 import {
@@ -27,13 +29,6 @@ import {auditDocumentDistributions} from './report.store.ts'
 type LetterInput = {onDay: Day; letter: string}
 type DraftLetterInput = LetterInput & {responseDueOn: Day | null}
 
-function validateLetterDate(onDay: Day, earliest: Day | null, today: Day): Problem[] {
-  if (onDay > today) return [buildFieldError('onDay', 'audit.problem.notYet')]
-  return earliest && onDay < earliest
-    ? [buildFieldError('onDay', 'engagement.problem.beforeLastStep', {day: earliest})]
-    : []
-}
-
 /**
  * Returns the date by which the agency must respond to a draft letter.
  * @throws Refusal invalid, with the errors of both dates and `more`
@@ -41,12 +36,12 @@ function validateLetterDate(onDay: Day, earliest: Day | null, today: Day): Probl
 async function requireResponseDueDate(
   tx: Tx,
   deps: Deps,
-  {engagement}: AgencyLetter,
+  {id: letterId, engagement}: AgencyLetter,
   {onDay, responseDueOn}: DraftLetterInput,
   more: (dueOn: Day) => Problem[] = () => [],
 ): Promise<Day> {
   const dueOn = responseDueOn ?? (await defaultResponseDueDate(deps, tx.db, onDay))
-  const problems = validateLetterDate(onDay, engagement.fieldworkEndedOn, tx.today)
+  const problems = listLetterDateProblems(tx.today, engagement, {paper: 'draft-report', sentOn: onDay, letterId})
   if (!dueOn) problems.push(buildFieldError('responseDueOn', 'form.required'))
   else if (dueOn < onDay) problems.push(buildFieldError('responseDueOn', 'engagement.problem.dueBeforeIssue'))
   else problems.push(...more(dueOn))
@@ -110,10 +105,10 @@ export const furtherDraftLetterCorrection = auditDocumentDistributions.correctio
     const sent = orNotFound((await listDraftLetters(tx.db, engagement)).find(({id}) => id === entry.letterId))
     const {letter, onDay} = input
     const stated = findStatedResponseDueDate(sent)
-    const [day] = sent.findings.flatMap((row) => [row.respondedOn ?? tx.today, row.lastFollowedUpOn ?? tx.today]).sort()
+    const issueProblems = await listIssueDateProblems(tx, pluckIds(sent.findings), onDay, 'onDay')
     const isPending = sent.findings.some((row) => row.state === 'issued')
     const letterDueOn = await requireResponseDueDate(tx, deps, sent, input, (dueOn) => [
-      ...(day && day < onDay ? [buildFieldError('onDay', 'auditPaper.problem.afterNext', {day})] : []),
+      ...issueProblems,
       ...(isPending && dueOn < (stated ?? '') && dueOn < tx.today
         ? [buildFieldError('responseDueOn', 'auditCorrection.problem.answerTime')]
         : []),
@@ -148,7 +143,7 @@ export async function sendFurtherResultLetter(
   const unsent = (await listResultLetters(tx.db, engagement)).slice(1).find((each) => each.id === id && !each.entry)
   if (!unsent) throw conflict('agencyLetter.problem.nothingToSend')
   assertResultLetterCanBeSent(unsent)
-  const problems = validateLetterDate(input.onDay, engagement.reportDecidedOn, tx.today)
+  const problems = listLetterDateProblems(tx.today, engagement, {paper: 'report', sentOn: input.onDay})
   if (problems.length > 0) throw invalid(problems)
   await archiveSignedDocument(tx, deps, coveringLetter, await addToDistributionList(tx, unsent, 'report', input), input)
 }

@@ -52,7 +52,6 @@ export async function recordDistribution(
       field: 'others',
       message: {key: 'form.lineTooLong', values: {line: long.slice(0, 30), max: maxRecipientLength}},
     })
-  if (input.sentOn > tx.today) problems.push({field: 'sentOn', message: {key: 'audit.problem.notYet'}})
   const letters = [{paper: documentKind, sentOn: input.sentOn}]
   problems.push(...engagementDateOrder.listProblems(tx.today, {...engagement, letters}, engagement))
   if (problems.length > 0) throw invalid(problems)

@@ -1,7 +1,7 @@
 // Applies the orders that the governor gave on an audit report to the findings that they concern. An order changes a
 // finding's due date (`dueOn`) by adding an entry to the finding's follow-up history.
 import type {Tx} from '#core'
-import {conflict, invalidField} from '#lib'
+import {conflict} from '#lib'
 import {listRecordDecisions} from '#services/approvals'
 import type {Day} from '#thai'
 import {findings, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
@@ -71,8 +71,6 @@ export async function recordGovernorDueDate(
   const decision = (await listRecordDecisions(tx.db, 'Engagement', id)).find((each) => each.id === report?.decisionId)
   if (report?.state !== 'ordered' || !decision?.closedOn) throw conflict('report.problem.notOrdered')
   const order = await ordersOnAuditReports.locked(tx, orderId, null, {reportId: report.id})
-  if (writtenDay && writtenDay < decision.closedOn)
-    throw invalidField('writtenDay', 'report.problem.beforeSigned', {day: decision.closedOn})
   if (writtenDay === order.writtenDay) return
   const day = writtenDay ?? order.byWhen
   const isLater = !day || [order.byWhen, effectiveOrderDueDate(order)].some((before) => day > (before ?? ''))

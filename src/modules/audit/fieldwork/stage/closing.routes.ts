@@ -213,6 +213,7 @@ async function applyVerdict(
   // The invariant is asked now, so that its errors appear together with those of the form's other actions.
   const problems = await listFindingProblems(tx, id, (stored) => ({
     acts: [...stored.acts, {id: '', day: onDay, field: 'onDay'}],
+    steps: [...stored.steps, {id: '', kind: outcome, percent: null, day: onDay}],
     returned: (stored.returned ?? 0) + (returned ?? 0),
   }))
   if (problems.length > 0) throw invalid(problems)

@@ -4,16 +4,18 @@ import type {Day} from '#thai'
 import {followUpNotWithdrawnCondition, omitWithdrawnFollowUpSteps} from './follow-up/follow-up.store.ts'
 import {isGovernorOrderEntry} from './follow-up/follow-up.ts'
 import {loadReceiptsByFinding} from './receipt/receipt.store.ts'
-import type {FindingReceiptTable, FindingTable} from './tables.ts'
+import type {FindingReceiptTable, FindingTable, FollowUpTable} from './tables.ts'
 
 /** A follow-up step, a response or a reply. `field` is the form field in which its date is entered. */
 type DatedAct = {id: string; day: Day; field: string}
 
 export type FindingHistory = Pick<
   FindingTable,
-  'id' | 'issuedOn' | 'toReturn' | 'returned' | 'seriousNotedOn' | 'seriousReportedOn'
+  'id' | 'state' | 'issuedOn' | 'toReturn' | 'returned' | 'seriousNotedOn' | 'seriousReportedOn'
 > & {
   acts: readonly DatedAct[]
+  /** The follow-up steps that count, in the order of their entry. */
+  steps: readonly (Pick<FollowUpTable, 'id' | 'kind' | 'percent'> & {day: Day})[]
   receipts: readonly Pick<FindingReceiptTable, 'id' | 'receivedOn' | 'amount' | 'reference'>[]
 }
 
@@ -22,13 +24,13 @@ const groupByFinding = <Row extends {findingId: string}>(rows: Row[]) => Map.gro
 export async function loadFindingHistories(db: Reader, ids: string[]): Promise<FindingHistory[]> {
   const rows = await db
     .selectFrom('finding')
-    .select(['id', 'issuedOn', 'toReturn', 'returned', 'seriousNotedOn', 'seriousReportedOn'])
+    .select(['id', 'state', 'issuedOn', 'toReturn', 'returned', 'seriousNotedOn', 'seriousReportedOn'])
     .where('id', 'in', ids)
     .execute()
   const steps = groupByFinding(
     await db
       .selectFrom('followUp')
-      .select(['id', 'findingId', 'kind', 'onDay as day'])
+      .select(['id', 'findingId', 'kind', 'percent', 'onDay as day'])
       .where('findingId', 'in', ids)
       .where(followUpNotWithdrawnCondition)
       .orderBy('id')
@@ -55,6 +57,7 @@ export async function loadFindingHistories(db: Reader, ids: string[]): Promise<F
     acts.map(({id, day}) => ({id, day, field}))
   return rows.map((row) => ({
     ...row,
+    steps: omitWithdrawnFollowUpSteps(steps.get(row.id) ?? []),
     acts: [
       // The governor's order has the date of the report's signature, which can precede a further agency's letter.
       ...at(

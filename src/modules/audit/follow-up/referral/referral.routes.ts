@@ -16,6 +16,7 @@ import {
   withdrawalForm,
 } from '#web'
 import {buildFieldError} from '#web/fields'
+import {engagementDateOrder} from '../../fieldwork/engagement/engagement.invariants.ts'
 import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
 import {loadRequestedEngagement, programmeEngagementCrumbs} from '../../fieldwork/programme/programme-loaders.ts'
 import {addReferral, referralCorrection, referralWithdrawal} from './referral.actions.ts'
@@ -32,17 +33,14 @@ const fields = {
   letter: field.text(100, {optional: true}),
 }
 
-function validateReferralDates(
-  {kind, arisesOn, settledOn, letter}: Partial<Input<typeof fields>>,
+function validateReferral(
+  {letter, ...dates}: Partial<Input<typeof fields>>,
+  row: EngagementRow,
   today: Day,
 ): Problem[] {
-  const notedOn = kind && kind !== 'expert' && arisesOn
-  const problems = []
-  if (notedOn && notedOn > today) problems.push(buildFieldError('arisesOn', 'audit.problem.notYet'))
-  if (settledOn && settledOn > today) problems.push(buildFieldError('settledOn', 'audit.problem.notYet'))
-  else if (settledOn && notedOn && settledOn < notedOn)
-    problems.push(buildFieldError('settledOn', 'auditReferral.beforeNoted'))
-  if (letter && settledOn === null && kind !== 'expert') problems.push(buildFieldError('settledOn', 'form.required'))
+  const problems = engagementDateOrder.listProblems(today, {...row, referrals: [dates]}, row)
+  if (letter && dates.settledOn === null && dates.kind !== 'expert')
+    problems.push(buildFieldError('settledOn', 'form.required'))
   return problems
 }
 
@@ -65,7 +63,7 @@ export function referralRoutes(router: Routes, deps: Deps): void {
   form('add', {
     path: `${base}/new`,
     fields,
-    check: (input) => validateReferralDates(input, deps.clock.today()),
+    check: (input, row) => validateReferral(input, row, deps.clock.today()),
     run: (tx, {id}, input) => addReferral(tx, id, input),
   })
   form('edit', {
@@ -73,7 +71,7 @@ export function referralRoutes(router: Routes, deps: Deps): void {
     load: loadReferral,
     ...correctionForm(deps, referralCorrection),
     fields,
-    check: (input) => validateReferralDates(input, deps.clock.today()),
+    check: (input, row) => validateReferral(input, row, deps.clock.today()),
   })
   form('withdrawal', {
     path: `${base}/:referral/mistake`,

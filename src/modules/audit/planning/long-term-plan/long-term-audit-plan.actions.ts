@@ -16,14 +16,12 @@ import {validateAuditableAgency} from '../universe/auditable-choice.ts'
 import type {LongTermItemInput, LongTermPlanInput} from './long-term-audit-plan.fields.ts'
 import {lockLongTermPlans, longTermPlans, supersedeLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
-  type FiscalYearRange,
+  buildYearsTakenMessage,
   findApprovedPlanStartingIn,
   findLongTermSubmissionProblem,
-  findOverlappingPlan,
   listLongTermPlanYears,
   longTermPlanApprovalKindName,
   longTermPlanPath,
-  parseLongTermItemYears,
 } from './long-term-audit-plan.ts'
 import {listLongTermItems, longTermPlanItems} from './long-term-item.store.ts'
 
@@ -43,10 +41,11 @@ const buildDraftRow = (
 const nextEdition = (plans: LongTermAuditPlanTable[], fromYear: number): number =>
   Math.max(0, ...plans.filter((plan) => plan.fromYear === fromYear).map(({edition}) => edition)) + 1
 
-const yearsOverlapMessage = ({fromYear, toYear, state}: LongTermAuditPlanTable) => ({
-  key: 'audit.longTerm.problem.yearsTaken',
-  values: {from: fromYear, to: toYear, state},
-})
+/** The approved plan that starts in a year is replaced only by its own next edition. */
+function assertNoApprovedPlanStartsIn(plans: LongTermAuditPlanTable[], fromYear: number): void {
+  const approved = findApprovedPlanStartingIn(plans, fromYear)
+  if (approved) throw invalid([{field: 'fromYear', message: buildYearsTakenMessage(approved)}])
+}
 
 /**
  * Creates a plan as a draft.
@@ -57,9 +56,7 @@ export async function draftLongTermPlan(tx: Tx, unitId: string, input: LongTermP
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'LongTermAuditPlan', {unitId})
   const plans = await lockLongTermPlans(tx.db, unitId)
-  const overlapping = findOverlappingPlan(plans, input, [])
-  if (overlapping)
-    throw invalidField('fromYear', yearsOverlapMessage(overlapping).key, yearsOverlapMessage(overlapping).values)
+  assertNoApprovedPlanStartsIn(plans, input.fromYear)
   return longTermPlans.add(tx, 'draft', buildDraftRow(unitId, input, plans), 'drafted')
 }
 
@@ -92,30 +89,9 @@ export async function editLongTermPlan(tx: Tx, id: string, input: LongTermPlanIn
   const inForce = findApprovedPlanStartingIn(plans, row.fromYear)
   if (inForce && fromYear !== row.fromYear)
     throw invalidField('fromYear', 'audit.longTerm.problem.sameStart', {year: row.fromYear})
-  const overlapping = findOverlappingPlan(plans, input, inForce ? [id, inForce.id] : [id])
-  if (overlapping)
-    throw invalidField(
-      inForce ? 'toYear' : 'fromYear',
-      yearsOverlapMessage(overlapping).key,
-      yearsOverlapMessage(overlapping).values,
-    )
-  await assertItemsFit(tx, id, input)
+  if (fromYear !== row.fromYear) assertNoApprovedPlanStartsIn(plans, fromYear)
   const edition = fromYear === row.fromYear ? row.edition : nextEdition(plans, fromYear)
   await longTermPlans.change(tx, row, {fromYear, toYear, strategy, edition}, 'edited')
-}
-
-/** Asserts that all items of the plan fall within its new range of years. */
-async function assertItemsFit(tx: Tx, id: string, span: FiscalYearRange): Promise<void> {
-  const years = new Set(listLongTermPlanYears(span))
-  const outside = (await listLongTermItems(tx.db, id)).flatMap((item) =>
-    parseLongTermItemYears(item)
-      .filter((year) => !years.has(year))
-      .map((year) => ({year, what: item.what})),
-  )
-  const [first] = outside
-  if (!first) return
-  const field = first.year < span.fromYear ? 'fromYear' : 'toYear'
-  throw invalidField(field, 'audit.longTerm.problem.itemsOutside', first)
 }
 
 /**
@@ -129,9 +105,6 @@ export async function draftNextLongTermEdition(tx: Tx, id: string): Promise<stri
   const plans = await lockLongTermPlans(tx.db, seen.unitId)
   const from = plans.find((plan) => plan.id === id)
   if (!from || (from.state !== 'approved' && from.state !== 'rejected')) throw conflict('audit.longTerm.problem.noNext')
-  const inForce = findApprovedPlanStartingIn(plans, from.fromYear)
-  const overlapping = findOverlappingPlan(plans, from, inForce ? [inForce.id] : [])
-  if (overlapping) throw new Refusal('conflict', yearsOverlapMessage(overlapping))
   const copied = await listLongTermItems(tx.db, id)
   const next = buildDraftRow(from.unitId, from, plans)
   const planId = await longTermPlans.add(tx, 'draft', next, 'edition-begun', {after: {copiedItems: copied.length}})

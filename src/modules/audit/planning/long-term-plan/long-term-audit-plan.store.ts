@@ -1,4 +1,5 @@
-import {type Ability, buildNameLookup, entity, lockRow, type Reader, type Writer} from '#core'
+import {type Ability, buildNameLookup, entity, lockRow, type Reader, readInBatches, type Writer} from '#core'
+import {pluckIds} from '#lib'
 import {unloggedApprovalColumns} from '../../approval.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {longTermPlanPath} from './long-term-audit-plan.ts'
@@ -92,3 +93,40 @@ export const supersedeLongTermPlans = (db: Writer, {id, unitId, fromYear}: LongT
 
 export const isLongTermPlanCited = async (db: Reader, id: string): Promise<boolean> =>
   (await db.selectFrom('planEdition').select('id').where('longTermPlanId', '=', id).executeTakeFirst()) !== undefined
+
+/** Loads the years of plans, each with the years of its items and of its unit's other plans. */
+export async function loadLongTermPlanYears(db: Reader, ids: string[]) {
+  const all = await db
+    .selectFrom('longTermAuditPlan')
+    .select(['id', 'unitId', 'fromYear', 'toYear', 'edition', 'state'])
+    .where('unitId', 'in', db.selectFrom('longTermAuditPlan').select('unitId').where('id', 'in', ids))
+    .execute()
+  const items = await db
+    .selectFrom('longTermItem')
+    .select(['id', 'planId', 'what', 'years'])
+    .where('planId', 'in', ids)
+    .orderBy('position')
+    .execute()
+  return all
+    .filter(({id}) => ids.includes(id))
+    .map((plan) => ({
+      ...plan,
+      others: all.filter(({id, unitId}) => unitId === plan.unitId && id !== plan.id),
+      items: items.filter(({planId}) => planId === plan.id),
+    }))
+}
+
+/** Lists the editions of these plans that are in force. */
+export async function listApprovedEditionIds(db: Reader, planIds: Iterable<string>): Promise<string[]> {
+  const rows = await readInBatches(planIds, (ids) =>
+    db
+      .selectFrom('longTermAuditPlan as plan')
+      .innerJoin('longTermAuditPlan as edition', (join) =>
+        join.onRef('edition.unitId', '=', 'plan.unitId').onRef('edition.fromYear', '=', 'plan.fromYear'),
+      )
+      .select('edition.id')
+      .where('plan.id', 'in', ids)
+      .where('edition.state', '=', 'approved'),
+  )
+  return pluckIds(rows)
+}

@@ -17,7 +17,7 @@ export const listLongTermPlanYears = ({fromYear, toYear}: FiscalYearRange): numb
 
 export const parseLongTermItemYears = ({years}: {years: string}): number[] => readJson<number[]>(years)
 
-type StoredPlan = FiscalYearRange & Pick<LongTermAuditPlanTable, 'id' | 'state'>
+export type StoredPlan = FiscalYearRange & Pick<LongTermAuditPlanTable, 'id' | 'state'>
 
 /** Whether a plan is a draft, submitted or in force, as opposed to rejected or superseded. */
 export const isLongTermPlanActive = ({state}: Pick<StoredPlan, 'state'>): boolean =>
@@ -29,22 +29,10 @@ export const findApprovedPlanStartingIn = <P extends StoredPlan>(
   fromYear: number,
 ): P | undefined => plans.find((plan) => plan.state === 'approved' && plan.fromYear === fromYear)
 
-/**
- * Finds a draft, submitted or approved plan that already covers any of these years, ignoring the plans in
- * `excludedIds`.
- */
-export const findOverlappingPlan = <P extends StoredPlan>(
-  plans: readonly P[],
-  {fromYear, toYear}: FiscalYearRange,
-  excludedIds: readonly string[],
-) =>
-  plans.find(
-    (plan) =>
-      isLongTermPlanActive(plan) &&
-      !excludedIds.includes(plan.id) &&
-      plan.fromYear <= toYear &&
-      fromYear <= plan.toYear,
-  )
+export const buildYearsTakenMessage = ({fromYear, toYear, state}: StoredPlan): Message => ({
+  key: 'audit.longTerm.problem.yearsTaken',
+  values: {from: fromYear, to: toYear, state},
+})
 
 type ItemWithAgency = {what: string; agencyName: string; agencyClosedOn: string | null}
 

@@ -81,3 +81,18 @@ test('a former lead’s last day cannot be moved into the time of the next lead'
   t.deepEqual(wrongFields(await remove(chief, '20/1/2570')), ['toDay'])
   t.is((await remove(chief, '19/1/2570')).status, 303)
 })
+
+test('a correction that puts the programme’s approval out of its usual order raises a question', async (t) => {
+  const {deps, correct} = await setUpNotified(t)
+  const days = {notifiedOn: '2027-01-04', programmeApprovedOn: '2027-01-06', startedOn: '2027-01-11'}
+  await writeFixtureInTransaction(deps, (db) =>
+    db
+      .updateTable('engagement')
+      .set({state: 'fieldwork', ...days})
+      .execute(),
+  )
+  for (const typed of [{notifiedOn: '7/1/2570'}, {startedOn: '5/1/2570'}] as Record<string, string>[])
+    t.regex(await correct({...typed, confirmed: 'none'}, 409), /ไม่เป็นไปตามลำดับปกติ/)
+  await correct({notifiedOn: '6/1/2570', confirmed: 'none'})
+  await correct({notifiedOn: '7/1/2570'})
+})

@@ -4,6 +4,7 @@ import {listWithdrawalLinks, resubmitForm} from '../../../../support/modules/aud
 import {pageText} from '../../../../support/modules/audit/audit-figures.ts'
 import {extractFormErrors, idFromPath} from '../../../../support/modules/audit/audit-plans.ts'
 import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
+import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
 import {setUpEngagementReadyForReport} from '../../../../support/modules/audit/reports.ts'
 import {listHtmlValidationErrors} from '../../../../support/pages/html.ts'
 
@@ -83,4 +84,21 @@ test('an amendment that was proposed before a receipt cannot lower the amount du
   t.regex(refused.text, /ต้องไม่เกินจำนวนที่ต้องส่งคืน/)
   await resubmitForm(t, chief, (await listReceiptPaths())[0], {amount: '50,000'})
   t.is((await issue()).status, 303)
+})
+
+test('a total that fell gives the auditors a task until it is corrected, and the agency sees its receipts', async (t) => {
+  const {chief, contact, issued} = await setUpAuditedAgency(t)
+  const id = await issued({toReturn: '1,000'})
+  const finding = `/audit/findings/${id}`
+  const hasTask = async () => /ยอดที่ได้คืนลดลง 100 บาท/.test(await pageText(chief.client, '/'))
+  await resubmitForm(t, chief, `${finding}/receipts/new`, {receivedOn: '12/1/2570', amount: '400', reference: '7/2570'})
+  const own = await pageText(contact.client, `/audits/findings/${id}`)
+  t.regex(own, /400 บาท\s*· 7\/2570/)
+  t.notRegex((await contact.client.get(`/audits/findings/${id}`)).text, /\/receipts\//)
+  t.false(await hasTask())
+  await resubmitForm(t, chief, `${finding}/follow-ups`, {words: 'ยอดรวม', repaidTotal: '300', confirmed: 'none'})
+  t.true(await hasTask())
+  const withdrawals = (await chief.client.get(finding)).text.match(/(?<=href=")[^"]*\/receipts\/\w+\/withdrawal/g)
+  await resubmitForm(t, chief, withdrawals?.at(-1))
+  t.false(await hasTask())
 })

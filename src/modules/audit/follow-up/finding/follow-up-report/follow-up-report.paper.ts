@@ -104,7 +104,7 @@ function repaidBlocks(repaid: readonly ReportedFinding[]): DocumentBlock[] {
   if (repaid.length === 0) return []
   const head = [documentCell('ข้อตรวจพบ'), documentCell('หน่วยรับตรวจ'), numericCell('บาท')]
   const rows = repaid.map((row) => [
-    documentCell(row.title),
+    documentCell(row.repaidInPeriod < 0 ? `${row.title} (ปรับลดยอดที่บันทึกไว้ก่อนช่วงนี้)` : row.title),
     documentCell(row.agencyName),
     numericCell(formatBaht(row.repaidInPeriod)),
   ])

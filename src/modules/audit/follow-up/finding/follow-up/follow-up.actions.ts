@@ -27,7 +27,6 @@ import {
   earliestKnownDate,
   isFindingInFollowUp,
   isGovernorOrderEntry,
-  restartsCorrectiveAction,
   verificationFilesSubject,
   wouldMakeCompletionOnTime,
 } from './follow-up.ts'
@@ -191,8 +190,6 @@ export async function verifyFinding(
   assertNotAwaitingResponse(finding, tx.today)
   await assertAuditorIndependentOfFinding(tx, finding)
   const verified = outcome === 'verified'
-  const day = (await listFindingFollowUps(tx.db, id)).findLast(restartsCorrectiveAction)?.onDay ?? ''
-  if (verified && step.onDay < day) throw invalidField('onDay', 'followUp.problem.beforeRestart', {day})
   if (verified && uploads.length === 0 && !(await hasAgencyEvidence(tx.db, id)))
     throw invalidField('files', 'followUp.problem.noEvidence')
   const alert = {key: 'followUp.alert.verifiedEarlier', values: {day: step.onDay}}

@@ -73,7 +73,7 @@ export function wouldMakeCompletionOnTime(
 
 type Step = Pick<FollowUpTable, 'kind' | 'onDay' | 'percent'>
 
-export const restartsCorrectiveAction = ({kind}: Step): boolean =>
+export const restartsCorrectiveAction = ({kind}: Pick<Step, 'kind'>): boolean =>
   ['not-verified', 'reopened', 'amended'].includes(kind)
 
 export const cancelsReportedCompletion = (step: Step): boolean =>
