@@ -19,6 +19,11 @@ export const fieldworkCopies: Copy[] = [
     texts: 'audit.report',
     test: ofReport,
   },
+  {
+    what: 'the orders that the reporting form proposes, from findings that were sent after the last order was saved',
+    follows: 'derived',
+    test: 'modules/audit/fieldwork/report/letter-dates.http.test.ts',
+  },
   {what: 'the findings in a draft report’s printout', follows: 'derived', test: ofReport},
   {
     what: 'the audit dates of an engagement’s page and of its letter about new dates, from the schedule',
@@ -42,7 +47,8 @@ export const fieldworkCopies: Copy[] = [
   },
   {
     what: 'the audit dates on the agency’s page, from the schedule',
-    stays: 'They are those of the last letter. The chief is told when the schedule differs from it.',
+    stays:
+      'They are those of the last letter until fieldwork ends. The chief is told when the schedule differs from it.',
   },
   {
     what: 'the archived notice, draft letter, report and covering letter',

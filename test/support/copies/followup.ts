@@ -56,13 +56,17 @@ export const followupCopies: Copy[] = [
     stays: 'Only the changed fields are applied, and the former wording is taken again when the amendment is issued.',
   },
   {
-    what: 'the texts of a working paper, from the ledger results or the tick sheet that it holds',
-    stays:
-      'A sign-off covers the paper as it was. The auditor attaches the result or concludes the sheet again to update it.',
+    what: 'the unedited counts in an unsigned working paper, from the explanations of its ledger results',
+    follows: 'listener',
+    test: 'modules/audit/analytics/analysis/finding-text.http.test.ts',
   },
   {
-    what: 'the texts of a finding, from the exceptions of a tick sheet',
-    stays:
-      'The finding keeps the conclusion from which it was drafted, and the sheet keeps that conclusion’s hash to show a later change.',
+    what: 'the result and conclusion of a working paper, from its tick sheet',
+    stays: 'The auditor concludes the sheet. After a change, the paper cannot be signed until it is concluded again.',
+  },
+  {
+    what: 'the title, condition and effect of a finding, from a tick sheet',
+    texts: 'audit.ledger-finding',
+    test: 'modules/audit/analytics/sampling/tick-sheet.http.test.ts',
   },
 ]

@@ -100,7 +100,12 @@ export async function draftLedgerFindingTexts(
   const what = questionedAmountBasisByTest[kind] && t(`analysis.atIssue.${questionedAmountBasisByTest[kind]}`)
   const count = isAll ? ((review?.open ?? result).hitCount ?? 0) : 1
   const total = count === hits.length ? sumAtIssue(kind, hits) : openAtIssue(result)
-  const {head, listed, sumRow} = await buildHitTable(db, read, hits)
+  const {head, listed, sumRow} = await buildHitTable(
+    db,
+    read,
+    hits,
+    isAll ? listNumberedHitsWithExplanations(result) : hits,
+  )
   const rest = count - listed.length
   const restAtIssue = what && total !== null ? formatBahtWithSatang(total - sumAtIssue(kind, listed)) : ''
   const table = [
@@ -130,23 +135,34 @@ export async function draftLedgerFindingTexts(
 
 /**
  * Builds a finding's table of the most significant flagged items, as many as fit the length limit. A project priced
- * above its reference price or budget is summarised in one table row.
+ * above its reference price or budget is summarised in one table row. An item is numbered by its rank in `ranked`, so
+ * that it keeps its number when another item is explained.
  */
 async function buildHitTable(
   db: Reader,
   {ledger, result: {kind, amount}}: LedgerWithResult,
   hits: readonly NumberedLedgerHit[],
+  ranked: readonly NumberedLedgerHit[],
 ) {
-  const columns = ledgerFindingColumns(ledger, hits.some(({note}) => note?.likeness) ? [kind, 'sameReference'] : [kind])
+  const columns = ledgerFindingColumns(
+    ledger,
+    ranked.some(({note}) => note?.likeness) ? [kind, 'sameReference'] : [kind],
+  )
   const ceiling = kind === 'aboveReference' ? 'referencePrice' : kind === 'aboveBudget' && 'budget'
   const prices = ceiling && [ceiling, 'projectPrice'].map((field) => inBaht(t(`ledger.column.${field}`)))
   const head = [t('analysis.hit.number'), ...(prices ? [columns.head[0]!, ...prices] : columns.head)]
   const sumRow = (label: string) => head.map((_, at) => (at === (ceiling ? 1 : 2) ? label : ''))
-  const sorted = hits.toSorted(
+  const sorted = ranked.toSorted(
     (a, b) =>
       (a.grade ?? 0) - (b.grade ?? 0) || calculateQuestionedAmount(kind, b) - calculateQuestionedAmount(kind, a),
   )
-  const first = limitHitsToRowCount(sorted, maxRows, ceiling ? 1 : maxRowsPerHit)
+  const ranks = new Map(sorted.map(({number}, at) => [number, at + 1]))
+  const included = new Set(hits.map(({number}) => number))
+  const first = limitHitsToRowCount(
+    sorted.filter(({number}) => included.has(number)),
+    maxRows,
+    ceiling ? 1 : maxRowsPerHit,
+  )
   const byLine = await loadLedgerRowsByLine(
     db,
     ledger.id,
@@ -170,7 +186,7 @@ async function buildHitTable(
   }
   let length = 0
   const listed = first.flatMap((hit, place) => {
-    const rows = rowsOf(hit, String(place + 1))
+    const rows = rowsOf(hit, String(ranks.get(hit.number)))
     for (const row of rows)
       row.push(
         row === rows.at(-1) && questionedAmountBasisByTest[kind]

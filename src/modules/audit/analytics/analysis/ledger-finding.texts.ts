@@ -1,5 +1,6 @@
 // The title and description of a finding that was drafted from a ledger follow the auditors' explanations of the flagged
-// items. Lists, reports and the search read a finding's columns directly, so these always hold the current text.
+// items. A finding that was drafted from a tick sheet follows the sheet, also with its effect. Lists, reports and the
+// search read a finding's columns directly, so these always hold the current text.
 
 import {type Deps, hasChangedFields, type Reader, type RecordedEvent, rowById, type Tx, translator} from '#core'
 import {pluckIds} from '#lib'
@@ -10,20 +11,24 @@ import {findings} from '../../follow-up/finding/finding.store.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {selectLedgerRows} from '../ledger/ledger.store.ts'
-import {applyAuditorExplanations} from './explanation.ts'
+import {redraftTickSheetFindingTexts} from '../sampling/finding-text.ts'
+import {listTickSheetFindingIds} from '../sampling/tick-sheet.store.ts'
+import {applyAuditorExplanations, listExplainedLedgerIds} from './explanation.ts'
 import {draftLedgerFindingTexts, draftRowFindingTexts} from './finding-text.ts'
 import {listNumberedHitsWithExplanations} from './hits.page.ts'
 import {rankLedgerRows} from './ranking.ts'
 import {findLedgerFinding, ledgerResultsByIds, listFindingsDraftedFromLedger} from './result.store.ts'
 
-type Texts = Pick<FindingTable, 'title' | 'conditionFound'>
+type Texts = Pick<FindingTable, 'title' | 'conditionFound' | 'effect'>
 
-/** Drafts nothing for a finding that was not drafted from a ledger. */
+/** Drafts nothing for a finding that was not drafted from a ledger or a tick sheet. */
 async function draftTexts(db: Reader, finding: FindingTable): Promise<Partial<Texts>> {
-  const origin = finding.state !== 'withdrawn' && (await findLedgerFinding(db, finding.id))
-  const [stored] = await ledgerResultsByIds(db, origin ? [origin.resultId] : [])
+  if (finding.state === 'withdrawn') return {}
+  const origin = await findLedgerFinding(db, finding.id)
+  if (!origin) return (await redraftTickSheetFindingTexts(db, finding)) ?? {}
+  const [stored] = await ledgerResultsByIds(db, [origin.resultId])
   const ledger = stored && (await rowById(db, 'ledger', stored.ledgerId))
-  if (!origin || !stored || !ledger) return {}
+  if (!stored || !ledger) return {}
   const allExplained = {conditionFound: translator('th')('analysis.finding.allExplained', {title: ledger.title})}
   if (origin.line !== null) {
     const failures = (await rankLedgerRows(db, ledger, finding.id)).failuresOf(origin.line)
@@ -37,11 +42,11 @@ async function draftTexts(db: Reader, finding: FindingTable): Promise<Partial<Te
   return open.length > 0 ? draftLedgerFindingTexts(db, {ledger, result}, open, origin.hit === null) : allExplained
 }
 
-/** Lists the findings that were drafted from the ledgers whose explanations have changed. */
+/** Lists the findings that were drafted from the changed working papers, or from the ledgers with changed explanations. */
 async function listAffectedFindingIds(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
-  const changes = events.filter(({type}) => type === 'audit.analysis.explained' || type === 'audit.analysis.reopened')
-  const ledgerIds = new Set(changes.map(({subjectId}) => subjectId))
-  return pluckIds((await Array.fromAsync(ledgerIds, (id) => listFindingsDraftedFromLedger(db, id))).flat())
+  const ofLedgers = await Array.fromAsync(listExplainedLedgerIds(events), (id) => listFindingsDraftedFromLedger(db, id))
+  const paperIds = new Set(events.filter(({subject}) => subject === 'WorkingPaper').map(({subjectId}) => subjectId))
+  return [...pluckIds(ofLedgers.flat()), ...(await listTickSheetFindingIds(db, paperIds))]
 }
 
 export const ledgerFindingTexts = defineProposedTexts({
@@ -56,7 +61,7 @@ export const ledgerFindingTexts = defineProposedTexts({
   },
   label: (part) => `finding.field.${part}`,
   formPath: ({id}) => `${findingPath(id)}/edit`,
-  touchedBy: {hears: ['Ledger'], ids: listAffectedFindingIds},
+  touchedBy: {hears: ['Ledger', 'WorkingPaper'], ids: listAffectedFindingIds},
 })
 
 /** Returns a draft's current texts, and marks those that nobody edited as following their source. */
@@ -68,14 +73,14 @@ export async function saveLedgerFindingTexts(
   tx: Tx,
   deps: Deps,
   finding: FindingTable,
-  {title, conditionFound}: Texts,
+  {title, conditionFound, effect}: Texts,
   answers?: ProposalAnswers,
 ): Promise<Partial<Texts>> {
-  const saved = await ledgerFindingTexts.save(tx, deps, finding, {title, conditionFound}, answers)
+  const saved = await ledgerFindingTexts.save(tx, deps, finding, {title, conditionFound, effect}, answers)
   return settleTexts(tx, deps, {...finding, ...saved, title: saved.title ?? ''})
 }
 
-/** Rewrites the unedited texts of drafts after an explanation was recorded or revoked, or a finding's issue was undone. */
+/** Rewrites the unedited texts of drafts after their source has changed, or a finding's issue was undone. */
 export async function refreshLedgerFindings(tx: Tx, deps: Deps, events: readonly RecordedEvent[]): Promise<void> {
   const reverted = events.filter(({type}) => type === 'audit.finding.issue-withdrawn').map(({subjectId}) => subjectId)
   for (const id of [...(await listAffectedFindingIds(tx.db, events)), ...reverted])

@@ -1,5 +1,5 @@
 // Converts a working paper's samples to a common format, whether they were drawn in the working paper or from a ledger.
-import type {Ability, Reader, Translate} from '#core'
+import {type Ability, type Reader, rowById, type Translate} from '#core'
 import {formatSampleSummary} from '../../fieldwork/paper/paper-signature.page.ts'
 import {parseStoredSample, type Sample} from '../../fieldwork/paper/sample.ts'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
@@ -22,7 +22,13 @@ import {ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {type DrawnSample, workingPaperSampleKey} from './tick-sheet.ts'
 
-export async function loadWorkingPaperSamples(db: Reader, ability: Ability, paper: WorkingPaperTable, locale: Locale) {
+/** Without `ability`, the samples of all ledgers are loaded. */
+export async function loadWorkingPaperSamples(
+  db: Reader,
+  ability: Ability | null,
+  paper: WorkingPaperTable,
+  locale: Locale,
+) {
   const own = parseStoredSample(paper.sample)
   const samples = own ? [fromPaper(own, locale.t)] : []
   const ids = parseAttachedLedgerResults(paper).map(({id}) => id)
@@ -30,7 +36,7 @@ export async function loadWorkingPaperSamples(db: Reader, ability: Ability, pape
   for (const result of results.sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id))) {
     const {kind} = result
     if (!isSampleKind(kind)) continue
-    const ledger = await ledgers.one(db, ability, result.ledgerId)
+    const ledger = await (ability ? ledgers.one(db, ability, result.ledgerId) : rowById(db, 'ledger', result.ledgerId))
     if (ledger) samples.push(await fromLedger(db, {ledger, result}, kind, locale))
   }
   return samples

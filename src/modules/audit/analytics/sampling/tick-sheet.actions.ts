@@ -1,7 +1,8 @@
 // Actions that set up, fill in and conclude a tick sheet (the test sheet of a sample). Like any edit, these actions
 // return the working paper to draft.
+
 import {isDeepStrictEqual} from 'node:util'
-import {type Ability, type Reader, type Tx, translator} from '#core'
+import {type Ability, type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {cleanLines, formatBaht} from '#thai'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
@@ -10,18 +11,18 @@ import {workingPaperFields} from '../../fieldwork/paper/working-paper.fields.ts'
 import {workingPapers} from '../../fieldwork/paper/working-paper.store.ts'
 import {findings} from '../../follow-up/finding/finding.store.ts'
 import {draftFindingFromWorkingPapers} from '../analysis/attached-results.actions.ts'
+import {saveLedgerFindingTexts} from '../analysis/ledger-finding.texts.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {getLedgerUntestableReason} from '../ledger/ledger.ts'
 import {
-  describeItemExceptions,
   describeSampleChecks,
   describeSampleConclusion,
   describeSamplingMethod,
   formatExaminationProgress,
-  formatSampleItem,
 } from './conclusion.ts'
 import {loadWorkingPaperSamples} from './drawn-sample.ts'
 import {evaluateSample, findSampleEvaluationBlocker} from './evaluation.ts'
+import {draftTickSheetFindingTexts, listExceptionLines} from './finding-text.ts'
 import {mergeSampleItemInput, type TickSheetSetupInput} from './tick-sheet.fields.ts'
 import {
   type DrawnSample,
@@ -189,23 +190,6 @@ async function assertLedgerNotWithdrawn(tx: Tx, {ledgerId}: SampleExamination['s
   if (why) throw conflict(why)
 }
 
-/** The maximum length of the list of exceptions, in characters, so that the list fits into the text of a finding. */
-const maxListLength = 7000
-
-function exceptionLines(examination: SampleExamination): string[] {
-  const {sample, sheet} = examination
-  const all = sample.items
-    .filter((item) => isSampleException(sheet, item))
-    .map((item) => `- ${formatSampleItem(sample, item)}: ${describeItemExceptions(examination, item, t)}`)
-  let length = 0
-  const listed = all.filter((line) => {
-    length += line.length + 1
-    return length <= maxListLength
-  })
-  const more = listed.length < all.length ? [t('sampling.text.more', {more: all.length - listed.length})] : []
-  return all.length > 0 ? [t('sampling.text.exceptions', {all: all.length}), ...listed, ...more] : []
-}
-
 /**
  * Evaluates the sample and writes the result and conclusion into the working paper.
  * @throws Refusal as `lockTickSheet`; conflict: the sample cannot be evaluated yet, or the working paper already has
@@ -226,7 +210,7 @@ export async function concludeTickSheet(tx: Tx, ref: SheetRef, version: number) 
       [
         ...describeSamplingMethod(locked, evaluation, t),
         ...describeSampleChecks(locked, t),
-        ...exceptionLines(locked),
+        ...listExceptionLines(locked),
       ].join('\n'),
     ),
     conclusion: cleanLines([...name, ...describeSampleConclusion(locked, evaluation, t)].join('\n')),
@@ -263,18 +247,17 @@ export async function loadTickSheetFinding(db: Reader, ability: Ability, sheet: 
  * @throws Refusal as `lockTickSheet` and `addFinding`; conflict: the sheet is not concluded, has no exceptions or
  * already has a finding
  */
-export async function draftFindingFromTickSheet(tx: Tx, ref: SheetRef): Promise<string> {
+export async function draftFindingFromTickSheet(tx: Tx, deps: Deps, ref: SheetRef): Promise<string> {
   const {engagement, paper, sample, sheet} = await lockTickSheet(tx, ref, null)
   await assertLedgerNotWithdrawn(tx, sample)
-  if (!sheet.concluded || !isTickSheetConcluded(sheet)) throw conflict('sampling.problem.notConcluded')
+  if (!isTickSheetConcluded(sheet)) throw conflict('sampling.problem.notConcluded')
   if (!sample.items.some((item) => isSampleException(sheet, item))) throw conflict('sampling.problem.noException')
   if (await loadTickSheetFinding(tx.db, tx.ability, sheet)) throw conflict('sampling.problem.findingAlready')
-  const {conclusion, sha256} = sheet.concluded
-  const opening = t('sampling.text.findingOpening', {n: sample.items.length, reference: paper.reference})
-  const title = t('sampling.text.findingTitle', {title: paper.title}).slice(0, 240)
-  const texts = {title, conditionFound: `${opening} ${exceptionLines({sample, sheet}).join('\n')}`, effect: conclusion}
+  const texts = draftTickSheetFindingTexts(paper, {sample, sheet})
   const id = await draftFindingFromWorkingPapers(tx, engagement, texts, [paper.id])
-  const stored = replaceTickSheet(paper, sheet.key, {...sheet, finding: {id, sha256}})
-  await workingPapers.change(tx, paper, stored, 'finding-drafted', {after: {linkedTo: title}})
+  const stored = replaceTickSheet(paper, sheet.key, {...sheet, finding: {id}})
+  await workingPapers.change(tx, paper, stored, 'finding-drafted', {after: {linkedTo: texts.title}})
+  const finding = await findings.locked(tx, id, null)
+  await saveLedgerFindingTexts(tx, deps, finding, finding)
   return id
 }

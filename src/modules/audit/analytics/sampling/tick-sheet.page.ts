@@ -26,7 +26,6 @@ import {
   findTickSheet,
   getItemBookValue,
   getSampleItemResult,
-  hashTickSheet,
   isItemExamined,
   isSampleException,
   isSheetConclusionOutdated,
@@ -114,10 +113,7 @@ export function tickSheetPage(
     lead: `${sample.title} · ${formatExaminationProgress(read, t)}`,
     badge: verdictBadge(evaluation, t),
     version: paper.version,
-    warnings: [
-      ...(isSheetConclusionOutdated(sheet) ? [t('sampling.problem.outdated')] : []),
-      ...(finding && sheet.finding?.sha256 !== hashTickSheet(sheet) ? [t('sampling.findingOutdated')] : []),
-    ],
+    warnings: isSheetConclusionOutdated(sheet) ? [t('sampling.problem.outdated')] : [],
     evaluation,
     tiles: evaluation ? buildEvaluationTiles(read, evaluation, t) : [],
     conclusion: evaluation

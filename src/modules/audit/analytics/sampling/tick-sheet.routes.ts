@@ -132,7 +132,7 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
   })
   form('finding', {
     postTo: `${sheetRoute}/finding`,
-    run: (tx, {ref}) => draftFindingFromTickSheet(tx, ref),
+    run: (tx, {ref}) => draftFindingFromTickSheet(tx, deps, ref),
     redirect: findingPath,
     flash: 'analysis.said.finding',
     created: true,

@@ -33,7 +33,7 @@ export type TickSheet = {
   ticks: Record<number, SampleItemResult>
   /** The texts written into the working paper when the sheet was concluded, and the sheet's hash at that time. */
   concluded: {result: string; conclusion: string; sha256: string} | null
-  finding: {id: string; sha256: string} | null
+  finding: {id: string} | null
 }
 
 /** The key of a sample that was drawn in the working paper itself, not from a ledger. */

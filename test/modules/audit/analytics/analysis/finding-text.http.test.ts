@@ -153,3 +153,30 @@ test('a finding drafted from a ranked row follows the explanations of that row',
   await explainFirst()
   t.true(await isExplained())
 })
+
+test('explaining one item changes only its row and the totals of an edited finding', async (t) => {
+  const rows = [4, 3, 2, 1].map((at) => contract(at, 100_000_00 + at * 1000_00, 100_000_00))
+  const {auditor, read, result} = await tested(t, rows)
+  const form = `${await postAndAssertAccepted(t, auditor, `${result}/findings`, {hit: 'all'})}/edit`
+  const readField = async () => (await read(auditor, form)).form.fields.conditionFound
+  await resubmitForm(t, auditor, form, {conditionFound: `${(await readField()).value}\nสอบถามแล้ว`})
+  const {href} = (await read(auditor, result)).hits[0].explain
+  const hits = (await read(auditor, href)).form.fields.hits.options[0].value
+  await postAndAssertAccepted(t, auditor, href, {reason: 'อนุมัติแล้ว', hits})
+  const {notes} = (await readField()).proposal.difference
+  t.deepEqual(notes.join().match(/6811\d+/g), ['68110000004'])
+})
+
+test('an unsigned working paper follows the explanations of its result, until its sentence is reworded', async (t) => {
+  const {deps, auditor, explainFirst} = await setUpDraft(t)
+  const readPaper = () => deps.db.selectFrom('workingPaper').selectAll().executeTakeFirstOrThrow()
+  const before = await readPaper()
+  await explainFirst()
+  const followed = await readPaper()
+  t.regex(followed.result ?? '', /ไม่นับ 1 รายการที่อธิบายแล้ว/)
+  t.not(followed.ledgerResults, before.ledgerResults)
+  const path = `/audit/engagements/${before.engagementId}/papers/${before.id}`
+  await resubmitForm(t, auditor, `${path}/edit`, {result: 'เหลือหนึ่งโครงการ'})
+  await explainFirst()
+  t.like(await readPaper(), {result: 'เหลือหนึ่งโครงการ', ledgerResults: followed.ledgerResults})
+})

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {buildReportSamplingSection} from '#modules/audit/fieldwork/report/report-document.ts'
 import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
+import {resubmitForm} from '../../../../support/modules/audit/audit-corrections.ts'
 import {
   samplePayments,
   sampleTestSheetInput,
@@ -68,15 +69,32 @@ for (const source of ['paper', 'ledger'] as const)
     t.regex((await read(auditor, paper)).texts[4].text, /^เป็นไปตามระเบียบ\n.*มีสาระสำคัญ/s)
     await sign(auditor, paper)
     t.is((await send(`${path}/conclusion`)).status, 409)
-    const finding = await auditor.client.get((await send(`${path}/finding`)).location ?? '')
+    const findingPath = (await send(`${path}/finding`)).location ?? ''
+    const finding = await auditor.client.get(findingPath)
     for (const part of [/ไม่ผ่าน “มีใบเสร็จรับเงิน”/, /มีสาระสำคัญ/, /A-1/]) t.regex(finding.text, part)
     t.is((await send(`${path}/finding`)).status, 409)
     t.is((await read(auditor, paper)).signatures[0].state.tone, 'good')
     t.regex((await auditor.client.get(`${paper}/print`)).text, /ตรวจแล้ว 5 จาก 5/)
     t.is((await auditor.client.get(`${paper}/print?as=word`)).status, 200)
     await tick({check2: 'pass'})
-    t.is((await sheet()).warnings.length, 2)
+    t.is((await sheet()).warnings.length, 1)
+    await send(`${path}/conclusion`)
+    const {conditionFound, effect} = (await read(auditor, `${findingPath}/edit`)).form.fields
+    t.regex(conditionFound.value, /ไม่มีรายการที่พบข้อผิดพลาดเหลืออยู่/)
+    t.notRegex(effect.value, /มีสาระสำคัญ/)
   })
+
+test('an edited finding keeps its text when its test sheet changes, and its form shows the difference', async (t) => {
+  const {auditor, path, send, tick, read} = await setUpWorkingPaperWithSampleTests(t, 'paper')
+  await tick(failed, ok, ok, ok, ok)
+  await send(`${path}/conclusion`)
+  const finding = (await send(`${path}/finding`)).location ?? ''
+  await resubmitForm(t, auditor, `${finding}/edit`, {conditionFound: 'ขาดใบเสร็จหนึ่งฉบับ'})
+  t.falsy((await read(auditor, finding)).changedSource)
+  await tick({}, failed)
+  t.is((await read(auditor, finding)).changedSource, `${finding}/edit`)
+  t.is((await read(auditor, `${finding}/edit`)).form.fields.conditionFound.value, 'ขาดใบเสร็จหนึ่งฉบับ')
+})
 
 test('changing a sample item’s result invalidates the sign-off, and blocks signing until the conclusion is updated', async (t) => {
   const {auditor, paper, path, send, tick, read, sign} = await setUpWorkingPaperWithSampleTests(t, 'paper')
