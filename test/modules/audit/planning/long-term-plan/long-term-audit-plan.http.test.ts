@@ -7,6 +7,8 @@ import {verifyTrail} from '#services/seals'
 import {consoleCaller} from '../../../../support/console.ts'
 import {countQueries} from '../../../../support/databases/queries.ts'
 import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
+import {sampleFileBytes} from '../../../../support/services/files.ts'
+import {createPaperSignatureActions} from '../../../../support/services/pen.ts'
 
 const list = '/audit/long-term-plans'
 const plan = {fromYear: '2571', toYear: '2575', strategy: 'มุ่งโครงการที่มีความเสี่ยงสูง\n\nตรวจทุกหน่วยงานอย่างน้อยหนึ่งครั้ง'}
@@ -390,4 +392,24 @@ test('the number of queries for the long-term plan pages does not grow with the 
     [await cost(list), await cost(next), await cost(`${next}/items/new`), await cost(`${next}/print`)],
     before,
   )
+})
+
+test('a plan’s rejection cannot be withdrawn while another plan covers some of its years', async (t) => {
+  const office = await withItem(t)
+  const {chief, auditor, governor, address: path} = office
+  const paper = await propose(t, office, path)
+  const pen = createPaperSignatureActions(t, chief.client, paper, governor.accountId)
+  const fields = {
+    signer: governor.accountId,
+    outcome: 'reject',
+    words: 'ทบทวน',
+    signedOn: office.deps.clock.today(),
+    version: '1',
+  }
+  const scan = {field: 'scan', name: 'ฉบับลงนาม.pdf', bytes: sampleFileBytes.pdf}
+  t.is((await chief.client.upload(`${paper}/paper`, fields, scan)).status, 303)
+  const other = (await auditor.client.post(list, {...plan, fromYear: '2575', toYear: '2578'})).location ?? ''
+  t.is(await pen.takeBack(), 409)
+  t.is((await auditor.client.post(other, {...plan, fromYear: '2576', toYear: '2578', version: '1'})).status, 303)
+  t.is(await pen.takeBack(), 303)
 })
