@@ -165,6 +165,8 @@ export type RuleRecord = {
    * recurring duty whose previous act is recorded needs no question, so it opens no earlier than the records.
    */
   opensOn?: Day
+  /** Set while a deadline that is counted in hours is open. A result that is due on its date is breached from this instant. */
+  dueAt?: string
 }
 
 /**

@@ -7,6 +7,7 @@ import {listRulesOfSubject} from './catalogue.ts'
 import {acquireCheckLock, type CheckState} from './check.store.ts'
 import {type EvaluationRules, evaluateRecords} from './evaluate-records.ts'
 import {addBeforeRecordsAnswers} from './follow-up/before-records.store.ts'
+import {scheduleChecksAtDeadlines} from './listener.ts'
 import type {RecordIdsOrRange} from './result.store.ts'
 import type {EvaluatedResult} from './result.ts'
 
@@ -111,7 +112,7 @@ export async function checkAllRecords(
       async (tx) => {
         const records = await loadFactsForCheck(check, tx, ruleSubject, {after: from, limit})
         const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
-        const found = await evaluateAndYield(check, ruleSubject, rules, records)
+        const found = await evaluateAndYield(check, tx, ruleSubject, rules, records)
         const changed = await saveResults(tx, resultScopeOf(ruleSubject, rules, {after: from, through}), found)
         return {through, changed, records: records.length, judged: records.length * rules.length}
       },
@@ -134,7 +135,7 @@ export async function checkRecordsByIds(
     const some = ids.slice(from, from + limit)
     await runCheckStep(withSeparateCountersIfSecret(check, ruleSubject), async (tx) => {
       const records = await loadFactsForCheck(check, tx, ruleSubject, {ids: some})
-      const found = await evaluateAndYield(check, ruleSubject, rules, records)
+      const found = await evaluateAndYield(check, tx, ruleSubject, rules, records)
       const changed = await saveResults(tx, resultScopeOf(ruleSubject, rules, {ids: some}), found)
       return {changed, records: records.length, judged: records.length * rules.length}
     })
@@ -155,8 +156,15 @@ export async function loadFactsForCheck(
 }
 
 /** Evaluates the rules, then yields to the event loop so that page requests can run before the results are written. */
-async function evaluateAndYield(check: CheckContext, ...of: [RuleSubject, readonly Rule[], readonly RuleRecord[]]) {
-  const found = await evaluateRecords(check, ...of)
+async function evaluateAndYield(
+  check: CheckContext,
+  tx: Tx,
+  ruleSubject: RuleSubject,
+  rules: readonly Rule[],
+  records: readonly RuleRecord[],
+) {
+  if (check.on === null) await scheduleChecksAtDeadlines(tx, records)
+  const found = await evaluateRecords(check, ruleSubject, rules, records)
   await setImmediate()
   return found
 }

@@ -12,6 +12,7 @@ import {
   type RulePeriod,
   type SubjectEvaluation,
 } from '#core/rules/engine'
+import {hasExpiredToday} from '#services/tasks'
 import {type Calendar, type Day, isDay} from '#thai'
 import {type RecordToEvaluate, splitByOccurrence} from './occurrences.ts'
 import {findNextFactChangeDate, nextRecheckDate, snapshotFacts} from './recheck-date.ts'
@@ -29,7 +30,7 @@ export type EvaluationRules = {
   recordsBegin: ReadonlyMap<string, Day>
 }
 
-type EvaluationContext = EvaluationRules & {deps: Pick<Deps, 'log'>}
+type EvaluationContext = EvaluationRules & {deps: Pick<Deps, 'log' | 'clock'>}
 
 /** Evaluates records against the given rules of their subject. Each occurrence of a duty gets its own result. */
 export async function evaluateRecords(
@@ -122,7 +123,7 @@ const evaluationId = ({id, occurrence}: RecordToEvaluate): string => (occurrence
 const isInvalidDate = (day: string | null) => day !== null && !isDay(day)
 
 function toResults(
-  {asOf, calendar, periods, catalogue, recordsBegin}: EvaluationRules,
+  {asOf, calendar, periods, catalogue, recordsBegin, deps: {clock}}: EvaluationContext,
   subject: RuleSubject['subject'],
   evaluations: readonly SubjectEvaluation[],
   records: readonly RecordToEvaluate[],
@@ -142,8 +143,12 @@ function toResults(
     const beginsOn = recordsBegin.get(subject.name)
     const adjusted =
       beginsOn && standing ? allowForTimeBeforeRecords({rule, periods: own, record, standing}, found, beginsOn) : null
-    const evaluation = adjusted?.evaluation ?? found
-    const next = standing && nextRecheckDate(own, standing, of.event)
+    const byDate = adjusted?.evaluation ?? found
+    const endsToday = record.dueAt !== undefined && byDate.outcome === 'due' && byDate.dueOn === asOf
+    const hasExpired = endsToday && hasExpiredToday({dueOn: asOf, dueAt: record.dueAt}, clock)
+    const evaluation = hasExpired ? {...byDate, outcome: 'breached' as const} : byDate
+    // Every check of the last day evaluates a deadline in hours again, until it has expired.
+    const next = endsToday && !hasExpired ? asOf : standing && nextRecheckDate(own, standing, of.event)
     const again = adjusted?.endsOn && (next === null || adjusted.endsOn < next) ? adjusted.endsOn : next
     const missed =
       isBreachWithoutLegalViolation(rule, evaluation) || breachesOnlyOfficeValue(rule, evaluation, standing)

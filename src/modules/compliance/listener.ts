@@ -1,6 +1,6 @@
 import {filterListenerEvents, type Listener, type Module, type RecordedEvent, type Tx} from '#core'
-import type {RuleSubject} from '#core/rules'
-import {idPattern} from '#lib'
+import type {RuleRecord, RuleSubject} from '#core/rules'
+import {addMs, idPattern, systemNow} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {markForRecheck} from './check.store.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from './rule-subject.ts'
@@ -72,6 +72,15 @@ export async function scheduleRecheck(
       ? incrementalCheckJobName
       : secretRecordCheckJobName
   await scheduleJob(tx.db, {kind, slot: kind})
+}
+
+/** Schedules a check for the second after each coming deadline that is counted in hours. */
+export async function scheduleChecksAtDeadlines({db}: Tx, records: readonly RuleRecord[]): Promise<void> {
+  const kind = incrementalCheckJobName
+  for (const {dueAt} of records) {
+    const runAt = dueAt && addMs(dueAt, 1000)
+    if (runAt && Date.parse(runAt) > systemNow()) await scheduleJob(db, {kind, slot: `${kind} ${runAt}`, runAt})
+  }
 }
 
 async function buildRecheckMarks(

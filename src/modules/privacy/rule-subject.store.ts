@@ -10,6 +10,7 @@ import {
   getBreachNoticeCompletionDate,
   isNoticeContentUnknown,
   listMissingNoticeParts,
+  listPendingBreachNotices,
   requiredBreachNoticeParts,
 } from './breach/breach.ts'
 import {isStopProcessingRequestKind, requestSubject} from './request/request.ts'
@@ -108,6 +109,7 @@ export const breachRuleSubject: RuleSubject = {
       id: row.id,
       unitId: row.unitId,
       label: row.title,
+      ...(listPendingBreachNotices(row).includes('notice') && {dueAt: row.dueAt}),
       facts: {
         knownAt: row.knownAt,
         riskToPersons: row.risk !== 'none',

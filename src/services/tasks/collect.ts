@@ -1,6 +1,6 @@
 import {type Caller, type Deps, listEnabledModules, type Module} from '#core'
 import type {Clock} from '#lib'
-import {bangkokDay} from '#thai'
+import {bangkokDay, type Day} from '#thai'
 import type {CallerWithAccount} from './source.ts'
 import type {Task} from './task.ts'
 
@@ -17,12 +17,12 @@ const hasAccount = (caller: Caller): caller is CallerWithAccount => caller.actor
 export const isInstantOverdue = (dueAt: string, clock: Clock): boolean =>
   bangkokDay(dueAt) === clock.today() ? dueAt < clock.now() : bangkokDay(dueAt) < clock.today()
 
-/** An approved exception moves `dueOn` to another day, and `dueAt` then no longer counts. */
-function markIfOverdueToday(task: Task, clock: Clock): Task {
-  const {dueOn, dueAt} = task
-  const isOverdue = dueAt && dueOn === clock.today() && dueOn === bangkokDay(dueAt) && isInstantOverdue(dueAt, clock)
-  return isOverdue ? {...task, isOverdueToday: true} : task
-}
+/** Whether a deadline's hours have run out today. An approved exception moves `dueOn`, and `dueAt` then no longer counts. */
+export const hasExpiredToday = (
+  {dueOn, dueAt}: {dueOn?: Day | null; dueAt?: string | undefined},
+  clock: Clock,
+): boolean =>
+  dueAt !== undefined && dueOn === clock.today() && dueOn === bangkokDay(dueAt) && isInstantOverdue(dueAt, clock)
 
 /**
  * Collects a user's tasks. All relevant sources are queried concurrently, so that a database server can work in
@@ -33,7 +33,7 @@ export async function collectTasks(deps: Deps, caller: Caller, options: Options 
   const {modules = listEnabledModules(deps, caller), onError} = options
   const sources = modules.flatMap(({tasks = []}) => tasks).filter(({concerns}) => concerns(caller, deps))
   const tasks = (await Promise.all(sources.map(({read}) => read(deps, caller).catch(onError)))).flat()
-  return tasks.map((task) => markIfOverdueToday(task, deps.clock))
+  return tasks.map((task) => (hasExpiredToday(task, deps.clock) ? {...task, isOverdueToday: true} : task))
 }
 
 /**

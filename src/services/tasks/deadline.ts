@@ -16,6 +16,7 @@
 //   `duty`, by which `test/sweeps/duties/scenarios.ts` finds the row.
 // - A card that counts overdue work reads the same source with `listOverdueDeadlines`.
 import {type Caller, type Deps, listEnabledModules} from '#core'
+import {hasExpiredToday} from './collect.ts'
 import type {CallerWithAccount, Deadline, DeadlineList, OverdueSummary, TaskAudience, TaskSource} from './source.ts'
 import type {Task} from './task.ts'
 
@@ -30,13 +31,13 @@ export function defineDeadlineSource<Row extends Deadline>(
   return {concerns, read, deadlines}
 }
 
-/** Lists the overdue deadlines of one source. A deadline is still in time on its last day. */
+/** Lists the overdue deadlines of one source. A deadline is still in time on its last day, unless it is counted in hours. */
 export async function listOverdueDeadlines<Row extends Deadline>(
   deps: Deps,
   deadlines: Pick<DeadlineList<Row>, 'list'>,
 ): Promise<Row[]> {
   const today = deps.clock.today()
-  return (await deadlines.list(deps)).filter(({dueOn}) => dueOn < today)
+  return (await deadlines.list(deps)).filter((each) => each.dueOn < today || hasExpiredToday(each, deps.clock))
 }
 
 /** Summarises every kind of overdue deadline that the user may read. The kind with the oldest deadline comes first. */

@@ -1,6 +1,6 @@
 // A user's pending tasks. Modules supply the tasks, and the Today page, navigation, briefing, calendar and
 // notifications read them.
-export {collectAvailableTasks, collectTasks, isInstantOverdue} from './collect.ts'
+export {collectAvailableTasks, collectTasks, hasExpiredToday, isInstantOverdue} from './collect.ts'
 export {defineDeadlineSource, listOverdueDeadlines, summariseAsOneLine, summariseOverdueDeadlines} from './deadline.ts'
 export {listIncompleteSetupChecklists, type SetupChecklist} from './first-steps.ts'
 export {

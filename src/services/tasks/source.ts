@@ -10,7 +10,7 @@ export type TaskLoader = (deps: Deps, caller: CallerWithAccount) => Promise<Task
 export type TaskAudience = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => boolean
 
 /** An obligation that is still open. A source adds what it needs to name the obligation and to find its owner. */
-export type Deadline = {dueOn: Day}
+export type Deadline = {dueOn: Day} & Pick<Task, 'dueAt'>
 
 /** Overdue deadlines of one kind, for the briefing. `list` is the message, or its key, that names the list at `href`. */
 export type OverdueSummary = {

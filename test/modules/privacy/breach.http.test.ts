@@ -1,5 +1,6 @@
 import test from 'ava'
 import * as fc from 'fast-check'
+import {addMs, minuteMs} from '#lib'
 import {addHoursToInstant} from '#modules/privacy/breach/breach.ts'
 import {runJobs} from '#services/jobs'
 import {addDays, bangkokDateTime, bangkokDay, bangkokInstant, formatDay} from '#thai'
@@ -102,6 +103,27 @@ test('a breach is overdue on Today from the same minute as on its page', async (
   }
   t.deepEqual(await readAt(0), ['attention', 'attention', 'soon'])
   t.deepEqual(await readAt(1000), ['danger', 'danger', 'overdue'])
+})
+
+test('a breach is overdue in its rule result and in the briefing from the minute at which its hours end', async (t) => {
+  const {guardian, chief, deps} = await setUpDataProtectionOffice(t)
+  const soon = addMs(deps.clock.now(), 10 * minuteMs)
+  const today = bangkokDay(soon)
+  Object.assign(deps.clock, {today: () => today})
+  const knownTime = bangkokDateTime(soon).slice(11)
+  await guardian.postJson(`${dataBreachesUrl}/new`, {...known, knownOn: addDays(today, -3), knownTime})
+  async function read() {
+    await runJobs(deps)
+    const results = deps.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'data-breach')
+    const isInBriefing = (await chief.get('/monday')).text.includes('ไม่ได้แจ้งเหตุการละเมิด')
+    return [(await results.executeTakeFirstOrThrow()).outcome, isInBriefing]
+  }
+  t.deepEqual(await read(), ['due', false])
+  const passed = addMs(bangkokInstant(today, knownTime), 1000)
+  Object.assign(deps.clock, {now: () => passed})
+  // The queue reads the real time, so the jobs that await that minute are brought forward.
+  await deps.db.updateTable('job').set({runAt: '2020-01-01T00:00:00.000Z'}).where('runAt', '=', passed).execute()
+  t.deepEqual(await read(), ['breached', true])
 })
 
 test('the discovery of a breach cannot be moved to a day after the people affected were told', async (t) => {

@@ -18,21 +18,27 @@ import {filterIdsBySubquery} from './deadline.store.ts'
 import type {RuleDeadline} from './deadline.ts'
 import {listDeadlineRuleIds, listRuleDeadlines} from './open-deadlines.ts'
 
-type SubjectDeadline = RuleDeadline & {ruleSubject: RuleSubject}
+type SubjectDeadline = RuleDeadline & Pick<Task, 'dueAt'> & {ruleSubject: RuleSubject}
 
 const listPresentedRules = (modules: readonly Module[]) =>
   modules.flatMap(({tasks = []}) => tasks.flatMap(({deadlines}) => deadlines?.rules ?? []))
 
 /** Lists the deadlines that no module's own source presents. */
-const listRemainingDeadlines = cached(async (_db, deps: Deps, catalogue: Catalogue, _today: Day) => {
+const listRemainingDeadlines = cached(async (_db, deps: Deps, catalogue: Catalogue, today: Day) => {
   const subjects = listRuleSubjects(deps.modules)
   const presented = listPresentedRules(deps.modules)
   const ruleIds = listDeadlineRuleIds(catalogue, subjects).filter((id) => !presented.includes(id))
   const byName = new Map(subjects.map((each) => [each.subject.name, each]))
-  return (await listRuleDeadlines(deps, ruleIds)).flatMap((deadline): SubjectDeadline[] => {
+  const rows = (await listRuleDeadlines(deps, ruleIds)).flatMap((deadline): SubjectDeadline[] => {
     const ruleSubject = byName.get(deadline.subject)
     return ruleSubject ? [{...deadline, ruleSubject}] : []
   })
+  // A deadline that is counted in hours can be breached on its last day. Its task knows the instant.
+  for (const row of rows.filter(({dueOn, outcome}) => dueOn === today && outcome === 'breached')) {
+    const dueAt = (await row.ruleSubject.deadlineTask?.(row, deps))?.dueAt
+    if (dueAt) row.dueAt = dueAt
+  }
+  return rows
 })
 
 /**
