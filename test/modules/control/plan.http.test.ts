@@ -8,6 +8,7 @@ import {
   setUpInternalControlOffice,
   submitControlForm,
 } from '../../support/modules/control/control.ts'
+import {listFieldsInErrorSummary} from '../../support/modules/control/december-office.ts'
 import {plannedRiskInput, setUpRiskPlanForPaperSigning} from '../../support/modules/control/paper-year.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {findTodayTaskLinkingTo} from '../../support/services/tasks.ts'
@@ -127,4 +128,28 @@ test('the report on a risk plan that was approved late is on Today with its own 
   await sign(plan, '2027-01-10')
   await runComplianceCheck(deps)
   t.regex(await findTodayTaskLinkingTo(owner, plan), /รายงานผลตามแผน.*30 ก\.ย\. 2570/)
+})
+
+test('a report from paper that precedes the plan’s approval shows that error with the form’s other errors', async (t) => {
+  const {secretary, send, decide} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
+  const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
+  await send(secretary, `${plan}/risks/new`, risk)
+  await decide(await send(secretary, `${plan}/proposal`), 'approve')
+  const listErrors = async (doneOn: string) =>
+    listFieldsInErrorSummary((await submitControlForm(secretary, `${plan}/results/from-paper`, {doneOn})).text)
+  const others = await listErrors('15/1/2570')
+  t.true(others.length > 0 && !others.includes('doneOn'))
+  t.deepEqual((await listErrors('14/1/2570')).sort(), [...others, 'doneOn'].sort())
+})
+
+test('a draft risk plan prints its risks as they are now', async (t) => {
+  const {secretary, send} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
+  const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
+  await send(secretary, `${plan}/risks/new`, risk)
+  const print = async () => (await secretary.client.get(`${plan}/print`)).text
+  t.regex(await print(), /เอื้อผู้ขาย/)
+  const [{ways}] = (await readControlSection(secretary, plan, 'risks')).entries
+  await send(secretary, ways[0].href, {...risk, risk: 'สินบน'})
+  t.regex(await print(), /สินบน/)
+  t.notRegex(await print(), /เอื้อผู้ขาย/)
 })

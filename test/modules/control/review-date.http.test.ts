@@ -17,6 +17,8 @@ test('the auditors’ review (form Por Kor 6) shows the entered date, which must
   await send(auditor, `${report}/review`, {opinion: 'adequate'})
   for (const signedOn of ['19/11/2569', '16/1/2570'])
     t.regex((await submitControlForm(chief, `${report}/review/signature`, {signedOn})).text, /href="#f-signedOn/)
+  const outdated = await chief.client.post(`${report}/review/signature`, {signedOn: '19/11/2569', version: '1'})
+  t.is(outdated.status, 422, 'the date is checked with the form’s other values, before the action runs')
   await send(chief, `${report}/review/signature`, {signedOn: '25/12/2569'})
   t.regex((await chief.client.get(report)).text, /แก้ไขวันที่ของ ปค.6/)
   await send(chief, `${report}/review/signature`, {signedOn: '25/11/2569'})

@@ -71,6 +71,14 @@ test('an ethics plan accepts future activities, and is locked from its submissio
   t.regex(await printed('plan?edition=1'), /อบรมตามแผน/)
 })
 
+test('the draft ethics plan follows an activity that is corrected', async (t) => {
+  const {send, planned, plannedId, printed} = await ethicsOffice(t, 2570)
+  t.regex(await printed('plan'), /อบรมตามแผน/)
+  await send(`planned/${plannedId}`, {...planned, title: 'เสวนา', version: '1'})
+  t.regex(await printed('plan'), /เสวนา/)
+  t.notRegex(await printed('plan'), /อบรมตามแผน/)
+})
+
 test('the ethics report counts a planned activity as held only once an actual activity is recorded against it', async (t) => {
   const {hr, at, send, plan, plannedId, printed} = await ethicsOffice(t)
   await send(`planned/${await plan('เสวนา')}/outcome`, {notHeldReason: 'อุทกภัย', version: '1'})

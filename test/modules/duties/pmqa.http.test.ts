@@ -4,6 +4,7 @@ import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {pmqaPageLimits} from '#modules/duties/pmqa/pmqa.ts'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
+import {listFieldsInErrorSummary} from '../../support/modules/control/december-office.ts'
 import {
   formatToday,
   loadPmqaFacts,
@@ -233,4 +234,27 @@ test('a review is rejected with a conflict if the self-assessment changed after 
   await answer('1.1', all)
   t.is((await post(hr, `${year.address}/pmqa/review`, {version: '0'})).status, 409)
   t.is((await post(hr, `${year.address}/pmqa/review`)).status, 303)
+})
+
+test('an error in the order of the dates is shown together with the form’s other errors', async (t) => {
+  const office = await setUpPmqaYear(t)
+  const {hr, year, post, answer} = office
+  await answer('1.1', all)
+  await submitPmqaAssessment(office)
+  const listErrors = async (name: string, fields: Record<string, string>) =>
+    listFieldsInErrorSummary((await post(hr, `${year.address}/pmqa/${name}`, fields)).text).sort()
+  const today = formatToday(office)
+  t.deepEqual(await listErrors('correction', {submittedOn: today}), ['reason'])
+  t.deepEqual(await listErrors('correction', {submittedOn: '1/1/2569'}), ['reason', 'submittedOn'])
+  t.deepEqual(await listErrors('assessor', {assessedOn: today, 'score-1': 'x'}), ['score'])
+  t.deepEqual(await listErrors('assessor', {assessedOn: '1/1/2569', 'score-1': 'x'}), ['assessedOn', 'score'])
+})
+
+test('the draft self-assessment prints the current answers', async (t) => {
+  const {hr, year, post, answer} = await setUpPmqaYear(t)
+  const {address} = await answer('1.1', all)
+  const print = async () => (await hr.get(`${year.address}/pmqa/print?digits=arabic`)).text
+  t.regex(await print(), /17\.86/)
+  t.is((await post(hr, `${address}/pmqa/answer`, pmqaAnswerTexts)).status, 303)
+  t.notRegex(await print(), /17\.86/)
 })

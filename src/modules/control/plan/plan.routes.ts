@@ -28,6 +28,7 @@ import {
 } from '../page.ts'
 import type {RiskPlanTable, RiskTable} from '../tables.ts'
 import * as act from './plan.actions.ts'
+import {riskPlanDateOrder} from './plan.invariants.ts'
 import {
   canProposePlanDocument,
   formatRiskLevel,
@@ -216,6 +217,7 @@ export const planRoutes: PageRouteRegistrar = (router, deps) => {
     fields: paperApprovalFields,
     widgets: createSignerWidgets(deps, 'risk-results-reported'),
     version: ({version}) => version,
+    check: ({doneOn = null}, plan) => riskPlanDateOrder.listProblems(deps.clock.today(), {...plan, reportedOn: doneOn}),
     run: (tx, {id}, input, {version}) => act.recordRiskResultsFromPaper(tx, deps, id, input, version),
   })
   form('revise', {

@@ -27,7 +27,7 @@ import {buildUnverifiedWordingWarnings} from '../sheet.ts'
 import type {ReportTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
 import * as act from './report.actions.ts'
-import {reportDateOrder} from './report.invariants.ts'
+import {reportDateOrder, reviewDateOrder} from './report.invariants.ts'
 import {reportPage} from './report.page.ts'
 import {controlReportPrintTemplates} from './report.paper.ts'
 import {controlReports, findControlReview} from './report.store.ts'
@@ -267,6 +267,10 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
     fields: {signedOn: field.actDay({optional: true, help: 'control.help.reviewedOn'})},
     lead: ({review}, t) => ({opinion: t(review ? `control.opinion.${review.opinion}` : 'layout.none')}),
     version: (report) => getReportAndReviewLockVersion(report, report.review),
+    async check({signedOn: reviewedOn = null}, {id}) {
+      const dates = (await listReportAssessments(deps.db, id)).flatMap(({submittedOn}) => submittedOn ?? [])
+      return reviewDateOrder.listProblems(clock.today(), {reviewedOn, lastSubmittedOn: dates.sort().at(-1) ?? null})
+    },
     run: (tx, {id}, {signedOn}, {version}) => signReview(tx, deps, id, version, signedOn),
   })
 }

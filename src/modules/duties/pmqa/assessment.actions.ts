@@ -286,7 +286,6 @@ type DateCorrectionInput = {
 export async function correctPmqaDates(tx: Tx, dutyId: string, version: number, input: DateCorrectionInput) {
   const {submittedOn, assessedOn, reason} = input
   const {row} = await lockExistingAssessment(tx, dutyId, 'correction', version)
-  if (assessedOn && !submittedOn) throw invalidField('submittedOn', 'form.required')
   const firstSubmittedOn = input.firstSubmittedOn ?? row.firstSubmittedOn
   const unassessed = {
     state: submittedOn ? 'submitted' : 'approved',

@@ -3,7 +3,7 @@ import type {Day} from '#thai'
 import {dutySubject} from '../duty.ts'
 import {loadPmqaDates} from './pmqa.store.ts'
 
-type PmqaDates = Record<'approvedOn' | 'submittedOn' | 'firstSubmittedOn' | 'assessedOn', Day | null>
+export type PmqaDates = Record<'approvedOn' | 'submittedOn' | 'firstSubmittedOn' | 'assessedOn', Day | null>
 
 const requireOrder = (day: Day | null, later: Day | null, field: string[]): Violation[] =>
   day && later && later < day ? [{field, message: {key: 'pmqa.problem.dayEarly', values: {day, later}}}] : []

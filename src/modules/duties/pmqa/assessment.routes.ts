@@ -3,6 +3,7 @@ import {readJson} from '#lib'
 import {offerRequestSigners, paperApprovalFields, requestDocumentName, submissionDateField} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
 import {createSignerWidgets} from '#services/signatures'
+import type {Day} from '#thai'
 import {type Ctx, correctionReason, type FormViewContext, field, formGroup, type Routes} from '#web'
 import {buildFieldError, requiredChoice} from '#web/fields'
 import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
@@ -20,6 +21,7 @@ import {
   savePmqaProfile,
   submitPmqaReview,
 } from './assessment.actions.ts'
+import {type PmqaDates, pmqaDateOrder} from './assessment.invariants.ts'
 import {
   buildCategoryOwnerFields,
   buildPmqaItemScoreFields,
@@ -92,6 +94,15 @@ function reviewNotes(year: AssessmentContext): string[] {
 }
 
 export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
+  /** A date that could not be read counts as empty, because its field already has an error. */
+  const checkDates = (
+    {assessment}: AssessmentContext,
+    typed: Partial<Record<keyof PmqaDates, Day | null | undefined>>,
+  ) => {
+    if (!assessment) return []
+    const dates = Object.fromEntries(Object.entries(typed).map(([name, day]) => [name, day ?? null]))
+    return pmqaDateOrder.listProblems(deps.clock.today(), {...assessment, ...dates}, assessment)
+  }
   const form = formGroup(router, deps, {
     messages: 'duty',
     flashOf: (name) => `pmqa.said.${name}`,
@@ -165,6 +176,10 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
     follows: async (db, {duty}, t) => [
       {label: t('duty.field.overall'), value: scoreOrMissing((await loadPmqaYear(db, duty)).final, t)},
     ],
+    check: ({firstSubmittedOn, submittedOn, assessedOn}, year) => [
+      ...(assessedOn && submittedOn === null ? [buildFieldError('submittedOn', 'form.required')] : []),
+      ...checkDates(year, {firstSubmittedOn, submittedOn, assessedOn}),
+    ],
     run: (tx, {duty}, input, {version}) => correctPmqaDates(tx, duty.id, version, input),
     flash: 'dutyItem.said',
   })
@@ -192,7 +207,7 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
     ...stepFormOptions('assessor'),
     fields: pmqaAssessorFields,
     adapt: (year) => ({...pmqaTotalsFields(year), scores: buildPmqaItemScoreFields(year)}),
-    check: validatePmqaTotals,
+    check: (input, year) => [...checkDates(year, {assessedOn: input.assessedOn}), ...validatePmqaTotals(input)],
     questions: (_, input) => buildPmqaTotalsConfirmations(input),
     values({assessment, marks}) {
       const stored = new Map(Object.entries<number>(readJson(assessment?.assessorScores ?? '{}')))
