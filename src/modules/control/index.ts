@@ -18,7 +18,7 @@ import {controlReports, controlReviews} from './report/report.store.ts'
 import {controlReportTexts} from './report/report.texts.ts'
 import {loadControlPanelsForDutyYear} from './routes.ts'
 import {reportRuleSubject, yearlyControlReportDuty, yearlyRiskPlanDuty} from './rule-subject.ts'
-import {assessmentDeadlines, planTasks, reportTasks} from './tasks.ts'
+import {assessmentDeadlines, planTasks, reportTasks, withdrawnFindingTasks} from './tasks.ts'
 
 export const control: Module = {
   name: 'control',
@@ -40,6 +40,7 @@ export const control: Module = {
   calendar: {deadline: defaultDeadlineLabel},
   tasks: [
     defineDeadlineSource(audienceWithPermission('write', 'ControlAssessment'), assessmentDeadlines),
+    defineTaskSource(audienceWithPermission('write', 'ControlAssessment'), withdrawnFindingTasks),
     defineTaskSource(
       combineTaskAudiences(
         audienceWithPermission('write', 'ControlReview'),

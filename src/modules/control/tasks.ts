@@ -5,7 +5,7 @@ import {type DeadlineWording, dutyPeriodId, listRuleDeadlines} from '#modules/co
 import {buildOverdueByAgencyBriefing} from '#services/briefing'
 import type {DeadlineList, Task, TaskLoader} from '#services/tasks'
 import {type Day, fiscalYearStart} from '#thai'
-import {listPendingAssessments} from './assessment/assessment.store.ts'
+import {listAssessmentsWithWithdrawnFindings, listPendingAssessments} from './assessment/assessment.store.ts'
 import {
   assessmentPath,
   assessmentSubject,
@@ -64,6 +64,12 @@ export const assessmentDeadlines: DeadlineList<Awaited<ReturnType<typeof listPen
     return [buildOverdueByAgencyBriefing('monday.list.assessments', controlPath, agencies)]
   },
 }
+
+/** Tells an agency that a row's finding was withdrawn. The task names no finding, because its reader may not see it. */
+export const withdrawnFindingTasks: TaskLoader = async ({db}, {ability}) =>
+  (await listAssessmentsWithWithdrawnFindings(db))
+    .filter((assessment) => can(ability, 'write', assessmentSubject, assessment))
+    .map(({id, agency, fiscalYear}) => buildTask('withdrawn', 'assessment', {agency, fiscalYear}, assessmentPath(id)))
 
 /** Returns a function that finds the open deadline of a year's report or plan under a rule. */
 async function loadYearDeadlineLookup(deps: Deps, ruleId: string) {

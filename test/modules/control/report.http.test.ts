@@ -258,6 +258,40 @@ test('open findings are offered as assessment rows once, and only to users who m
   t.is(await readControlSection(first.head, first.own, 'findings'), undefined)
 })
 
+for (const isSubmitted of [false, true])
+  test(`the owner of a ${isSubmitted ? 'submitted' : 'draft'} row is told that its finding was withdrawn, and may keep the row`, async (t) => {
+    const engagement = await setUpAuditInFieldwork(t)
+    const {call, send, staff, deps, secretary} = await setUpInternalControlOffice(t, engagement)
+    const {first, second} = await call()
+    const {id} = await engagement.rowOf(await engagement.add())
+    const setState = (state: 'issued' | 'withdrawn') =>
+      writeFixtureInTransaction(deps, (db) =>
+        db.updateTable('finding').set({state, issuedOn: '2026-12-01'}).where('id', '=', id).execute(),
+      )
+    await setState('issued')
+    await first.write()
+    await send(first.head, `${first.own}/findings/${id}`, controlRowInput)
+    if (isSubmitted) await first.submit()
+    const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: engagement.agency})
+    const isNotified = async (who = contact) => /ต้นเรื่องถูกถอน/.test((await who.client.get('/')).text)
+    t.false(await isNotified())
+    await setState('withdrawn')
+    t.deepEqual([await isNotified(), await isNotified(second.head), await isNotified(secretary)], [true, false, false])
+    const {text} = await contact.client.get(first.own)
+    t.regex(text, /ต้นเรื่องถูกถอน/)
+    t.notRegex(text, new RegExp(`ใบสำคัญ|${id}`))
+    t.is((await submitControlForm(first.head, `${first.own}/submission`)).status, 409)
+    const [other, row] = (await readControlSection(contact, first.own, 'rows')).entries
+    const keep = row.ways.filter(Boolean).at(-1).href
+    t.falsy(other.badge)
+    t.is((await submitControlForm(second.head, keep)).status, 404)
+    await send(contact, keep)
+    t.false(await isNotified())
+    t.is((await submitControlForm(contact, keep)).status, 409)
+    t.is((await readControlSection(contact, first.own, 'rows')).entries.length, 2)
+    if (!isSubmitted) await first.submit()
+  })
+
 test('the front office can record that the control report was signed on paper, and the yearly checklist links to the report for users who may read it', async (t) => {
   const {call, send, secretary, governor, staff, deps, id} = await setUpControlOfficeInDecember(t)
   const {report, reviewed, state} = await call()

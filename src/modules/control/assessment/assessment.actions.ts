@@ -26,6 +26,7 @@ import {
   controlAssessmentRows,
   listAssessmentRows,
   listFindingsMissingFromAssessment,
+  listRowIdsOfWithdrawnFindings,
   loadAssessmentWithPrevious,
 } from './assessment.store.ts'
 import {
@@ -95,6 +96,19 @@ export const assessmentRowWithdrawal = controlAssessmentRows.withdrawal({
     await controlAssessmentRows.remove(tx, row, 'row-removed')
   },
 })
+
+/**
+ * Keeps a row whose finding was withdrawn, as the agency's own. No text changes, so a submitted assessment stays
+ * submitted.
+ * @throws Refusal conflict: the row has no withdrawn finding
+ */
+export async function keepAssessmentRow(tx: Tx, id: string, rowId: string): Promise<void> {
+  const {assessment} = await lockForUpdate(tx, id, 'read')
+  if (!canEditControlAssessment(tx.ability, assessment)) throw forbidden()
+  if (!(await listRowIdsOfWithdrawnFindings(tx.db, id)).includes(rowId)) throw conflict('refusal.changed')
+  const row = await controlAssessmentRows.locked(tx, rowId, null)
+  await controlAssessmentRows.change(tx, row, {findingId: null}, 'row-kept')
+}
 
 /**
  * Copies the previous assessment's texts and rows, without overwriting anything. Each copied row must be evaluated

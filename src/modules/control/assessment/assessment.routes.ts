@@ -57,7 +57,12 @@ import {
   validateAssessmentRow,
 } from './assessment.ts'
 
-function rowEntry(row: ControlRowTable, at: number, canEdit: boolean, {lang, t}: PageViewerContext): ControlPageEntry {
+function rowEntry(
+  row: ControlRowTable,
+  at: number,
+  {canEdit, isWithdrawn}: {canEdit: boolean; isWithdrawn: boolean},
+  {lang, t}: PageViewerContext,
+): ControlPageEntry {
   const {
     process,
     risk,
@@ -84,14 +89,19 @@ function rowEntry(row: ControlRowTable, at: number, canEdit: boolean, {lang, t}:
   }
   return {
     name: `${at + 1}. ${process}`,
-    badge: evaluation === null && {tone: 'attention', label: t('control.unevaluated')},
+    badge: isWithdrawn
+      ? {tone: 'attention', label: t('control.sourceWithdrawn')}
+      : evaluation === null && {tone: 'attention', label: t('control.unevaluated')},
     facts: toLabelledFacts({...payload, owner, dueOn}, t),
-    ways: canEdit
-      ? [
-          buildControlFormLink('changeRow', href, t),
-          !earlierImprovement && buildControlFormLink('removeRow', `${href}/removal`, t),
-        ]
-      : [],
+    ways: [
+      ...(canEdit
+        ? [
+            buildControlFormLink('changeRow', href, t),
+            !earlierImprovement && buildControlFormLink('removeRow', `${href}/removal`, t),
+          ]
+        : []),
+      ...(isWithdrawn ? [buildControlFormLink('keepRow', `${href}/keeping`, t)] : []),
+    ],
   }
 }
 
@@ -130,6 +140,7 @@ async function assessmentPage(
   const transcribes = may('transcribe') && state !== 'submitted'
   const isAgency = may('write') && state !== 'submitted'
   const canEdit = isAgency || transcribes
+  const withdrawnIds = may('write') || transcribes ? whole.withdrawnIds : []
   const gaps = isAgency ? listAssessmentGaps(whole).map(({key, values}) => t(key, values)) : []
   const isBlank = controlComponentsWithConclusion.every((name) => assessment[name] === null)
   const copies =
@@ -169,7 +180,9 @@ async function assessmentPage(
         id: 'rows',
         title: t('control.form.5'),
         note: whole.rows.length === 0 && t(submittedOn ? 'control.seeScan' : 'control.none.rows'),
-        entries: whole.rows.map((row, at) => rowEntry(row, at, canEdit, reader)),
+        entries: whole.rows.map((row, at) =>
+          rowEntry(row, at, {canEdit, isWithdrawn: withdrawnIds.includes(row.id)}, reader),
+        ),
         ways: [
           canEdit && link('addRow', 'rows/new'),
           may('return') && state === 'submitted' && link('return', 'return'),
@@ -321,6 +334,13 @@ const rowRoutes: PageRouteRegistrar = (router, deps) => {
     fields: assessmentRowFields,
     adapt: ({entry}) => buildImprovementProgressFields(entry.earlierImprovement),
     check: validateAssessmentRow,
+    redirect,
+  })
+  form('keepRow', {
+    path: `${assessmentRoute}/rows/:row/keeping`,
+    load: withRow,
+    lead: ({entry}) => ({risk: entry.risk}),
+    run: (tx, {id, entry}) => act.keepAssessmentRow(tx, id, entry.id),
     redirect,
   })
   form('removeRow', {

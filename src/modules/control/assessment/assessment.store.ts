@@ -1,4 +1,5 @@
 import {type Ability, cached, canSome, entity, type Reader, translator, visible, withEvents} from '#core'
+import {pluckIds} from '#lib'
 import {fiscalYearEndSql, unitNameOn} from '#modules/personnel'
 import {assessmentPath, assessmentSubject} from '../control.ts'
 import {openReportStates} from '../report/report.ts'
@@ -57,6 +58,29 @@ export const listPendingAssessments = cached((db) =>
   selectWithReport(db)
     .where('controlAssessment.state', '!=', 'submitted')
     .where('controlReport.state', 'in', openReportStates)
+    .execute(),
+)
+
+const selectRowsOfWithdrawnFindings = (db: Reader) =>
+  db
+    .selectFrom('controlRow')
+    .innerJoin('finding', 'finding.id', 'controlRow.findingId')
+    .where('finding.state', '=', 'withdrawn')
+
+/** Lists the IDs of an assessment's rows that were filled from a finding which has since been withdrawn. */
+export const listRowIdsOfWithdrawnFindings = async (db: Reader, assessmentId: string) =>
+  pluckIds(
+    await selectRowsOfWithdrawnFindings(db)
+      .select('controlRow.id')
+      .where('controlRow.assessmentId', '=', assessmentId)
+      .execute(),
+  )
+
+/** Lists the whole office's assessments that have a row from a withdrawn finding, while their report is still open. */
+export const listAssessmentsWithWithdrawnFindings = cached((db) =>
+  selectWithReport(db)
+    .where('controlReport.state', 'in', openReportStates)
+    .where('controlAssessment.id', 'in', selectRowsOfWithdrawnFindings(db).select('controlRow.assessmentId'))
     .execute(),
 )
 
@@ -136,7 +160,8 @@ export async function loadAssessmentWithPrevious(
     ...(earlier ? await listAssessmentRows(db, earlier.id) : []),
     ...(await findInheritedRows(db, assessment)),
   ]
-  return {assessment, rows: await listAssessmentRows(db, assessment.id), earlier, earlierRows}
+  const withdrawnIds = await listRowIdsOfWithdrawnFindings(db, assessment.id)
+  return {assessment, rows: await listAssessmentRows(db, assessment.id), earlier, earlierRows, withdrawnIds}
 }
 
 /**

@@ -68,6 +68,8 @@ export type AssessmentWithPrevious = {
   earlier: AssessmentTable | undefined
   /** The previous assessment's rows, plus the open improvements of agencies that were merged into this agency. */
   earlierRows: ControlRowTable[]
+  /** The IDs of the rows whose finding was withdrawn, and that nobody has chosen to keep. */
+  withdrawnIds: string[]
 }
 
 export const listRowsNotCopiedFromLastYear = ({rows, earlierRows}: AssessmentWithPrevious): ControlRowTable[] =>
@@ -80,6 +82,7 @@ export function listAssessmentGaps(whole: AssessmentWithPrevious): Message[] {
     components: controlComponentsWithConclusion.filter((name) => assessment[name] === null).length,
     rows: Number(rows.length === 0),
     unevaluated: rows.filter(({evaluation}) => evaluation === null).length,
+    withdrawn: whole.withdrawnIds.length,
     unfollowed: listRowsNotCopiedFromLastYear(whole).filter(({improvement}) => improvement !== null).length,
   }
   return Object.entries(counts).flatMap(([gap, number]) =>

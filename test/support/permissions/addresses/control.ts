@@ -22,7 +22,7 @@ export const internalControlRouteAccess: Record<string, RouteAccess> = Object.fr
   ...forms(['chief-auditor'], 'reports', ':id/review/signature'),
   ...forms(heads, 'assessments/:id', 'submission'),
   ...forms([...heads, ...keeps], 'assessments/:id', 'components', 'copy', 'findings/:finding'),
-  ...forms([...heads, ...keeps], 'assessments/:id/rows', 'new', ':row', ':row/removal'),
+  ...forms([...heads, ...keeps], 'assessments/:id/rows', 'new', ':row', ':row/keeping', ':row/removal'),
   ...forms(keeps, 'assessments', ':id/return', ':id/from-paper'),
   ...forms(keeps, 'reports', ':id/from-paper', ':id/revision', ':id/revision/removal'),
   ...forms(keeps, 'plans', ':id/from-paper', ':id/removal', ':id/results/from-paper'),
