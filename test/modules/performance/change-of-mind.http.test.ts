@@ -1,7 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
+import type {Deps} from '#core'
 import {defineInvariant, findAllViolations} from '#core'
+import {sampleScanUpload} from '../../support/modules/audit/audit-paper.ts'
 import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
-import {scoreAndReviewAppraisal} from '../../support/modules/integrity/screening.ts'
+import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../support/modules/integrity/screening.ts'
 import {
   agreementIndicatorInputs,
   readAgreementPage,
@@ -169,4 +171,114 @@ test('an appraisal takes the indicators of an agreement that is signed later, un
   await sendWithScan(hr, correct.replace(/correction$/, 'withdrawal'), {reason}, [])
   await runJobsOrFail(t, deps)
   t.deepEqual(await listNames(official), [])
+})
+
+test('a draft that is already over a total weight of 100 can be edited, but cannot get heavier', async (t) => {
+  const {deps, hr, drafted} = await setUpAgreementOffice(t)
+  const path = await drafted()
+  for (const each of agreementIndicatorInputs) await postAcceptedForm(t, hr.client, `${path}/indicators`, each)
+  await deps.db.updateTable('indicator').set({weight: 5000}).execute()
+  const listViolations = () => findAllViolations(deps.db, deps.invariants, deps.clock.today())
+  t.like(await listViolations(), {length: 1, 0: {message: {key: 'agreement.problem.overWhole'}}})
+  const {href} = (await readAgreementPage(hr, path)).indicators[0]
+  t.regex(extractFieldError(await submitWithOverrides(hr.client, href, {weight: '51', name: ''}), 'weight'), /151/)
+  t.is((await submitWithOverrides(hr.client, href, {weight: '45'})).status, 303)
+})
+
+test('a correction cannot date the receiving party’s signature before the responsible party’s', async (t) => {
+  const {deps, agreement, send, client} = await setUpHrOfficeForPaperEntry(t)
+  const path = await agreement({fiscalYear: '2569'})
+  t.is((await send(`${path}/from-paper`, {doneOn: '15/10/2568', makerSignedOn: '12/10/2568'})).status, 303)
+  const {correct} = await readLastActionSignedOnPaper(client, path)
+  t.regex(extractFieldError(await send(correct, {doneOn: '11/10/2568', reason}, []), 'doneOn'), /ต้องลงนามก่อน/)
+  t.is((await send(correct, {doneOn: '12/10/2568', reason}, [])).status, 303)
+  await deps.db.updateTable('agreement').set({makerSignedOn: '2025-10-13'}).execute()
+  t.like(await findAllViolations(deps.db, deps.invariants, deps.clock.today()), {length: 1})
+})
+
+test('a committee’s opinion cannot date the screening of a round before the round’s last month', async (t) => {
+  const office = await setUpAppraisalOffice(t)
+  const round = await openTestAppraisalRound(t, office)
+  const {committeeId, meetingId, secretary} = await setUpAppraisalScreeningCommittee(t, office)
+  await postAcceptedForm(t, office.hr, `${round}/screening`, {committeeId, version: '0'})
+  async function agreeOn(heldOn: string) {
+    await office.deps.db.updateTable('meeting').set({heldOn}).execute()
+    return secretary.post(`${round}/opinions`, {meetingId, agrees: 'yes'})
+  }
+  t.regex(extractFieldError(await agreeOn('2027-02-28'), 'meetingId'), /1 มี/)
+  t.is((await agreeOn('2027-03-01')).status, 303)
+})
+
+test('the forms of an appraisal show how its edited indicators differ from the signed agreement', async (t) => {
+  const office = await setUpAppraisalOffice(t)
+  const {deps, hr, head, official, id} = office
+  const agreement = {kind: 'governor.agency', fiscalYear: '2570', unitId: id(treasuryOfficeName)}
+  const path = (await hr.post('/agreements', agreement)).location ?? ''
+  for (const each of agreementIndicatorInputs)
+    await postAcceptedForm(t, hr, `${path}/indicators`, {...each, owner: 'วีระ ขยันยิ่ง'})
+  await sendWithScan(hr, `${path}/from-paper`, {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา'})
+  await openTestAppraisalRound(t, office)
+  const share = (await loadOfficialAppraisal(deps, official.id)).share()
+  const readNotes = async (form: string): Promise<string[]> =>
+    (await head.client.getJson(`${share}/${form}`)).json().callout?.items.map(({text}: {text: string}) => text) ?? []
+  t.is((await submitWithOverrides(head.client, `${share}/indicators`, {agreed: 'yes'})).status, 303)
+  t.deepEqual(await readNotes('scores'), [])
+  await sendWithScan(hr, `${path}/change`, {reason}, [])
+  const [first, second] = (await hr.getJson(path)).json().indicators
+  await submitWithOverrides(hr, first.href, {target5: '99'})
+  await submitWithOverrides(hr, second.href, {owner: 'มานะ อดทน'})
+  t.deepEqual(await readNotes('scores'), [], 'the amendment is not signed yet')
+  const amendment = {
+    doneOn: '20/12/2569',
+    signer: 'นายลงนาม ด้วยปากกา',
+    makerName: (await hr.getJson(`${path}/change/from-paper`)).json().form.fields.makerName.options[0].value,
+  }
+  t.is((await sendWithScan(hr, `${path}/change/from-paper`, amendment)).status, 303)
+  const notes = await readNotes('indicators')
+  t.is(notes.length, 2)
+  t.regex(notes.join('\n'), new RegExp(`/ 99.*\n.*${agreementIndicatorInputs[1]?.name}.*ไม่ได้รับผิดชอบ`))
+  t.regex((await head.client.get(`${share}/scores`)).text, /ไม่ได้รับผิดชอบ/)
+  await submitWithOverrides(head.client, `${share}/indicators`, {name2: 'ของตน'})
+  t.regex((await readNotes('indicators')).join(), /ไม่มีในแบบประเมิน/)
+})
+
+/** Declares an invariant that every record of a table violates once `isViolated` holds, at no form's field. */
+function addTrialInvariant(deps: Deps, record: string, table: string, isViolated: (row: never) => boolean) {
+  const check = (row: never) => (isViolated(row) ? [{message: {key: 'agreement.problem.notSigned'}}] : [])
+  ;(deps.invariants as unknown[]).push({name: 'trial.paper', record, table, correctedBy: 'edit', check})
+}
+
+const countTrialViolations = async ({db}: Deps) =>
+  (await db.selectFrom('invariantViolation').select('id').where('invariant', '=', 'trial.paper').execute()).length
+
+for (const proof of ['a scan', 'handwritten changes'])
+  test(`a document with ${proof} is recorded despite a violation, but one that is still to be signed is refused`, async (t) => {
+    const {deps, hr, path} = await setUpAppraisalRoundOnPaper(t)
+    addTrialInvariant(deps, 'AppraisalRound', 'appraisalRound', ({state}: {state: string}) => state === 'announced')
+    await deps.db.updateTable('appraisalRound').set({state: 'approved'}).execute()
+    const announce = (fields = {}, files: Parameters<typeof sendWithScan>[3] = []) =>
+      sendWithScan(
+        hr,
+        `${path}/announcement`,
+        {announcedOn: '25/9/2569', announcementNumber: '12/2569', ...fields},
+        files,
+      )
+    t.is((await announce()).status, 409)
+    const signed =
+      proof === 'a scan' ? announce({}, [{...sampleScanUpload, field: 'scan'}]) : announce({signerChanges: 'แก้ข้อ 2'})
+    t.is((await signed).status, 303)
+    t.is(await countTrialViolations(deps), 1)
+  })
+
+test('an acknowledgement on paper is recorded despite a violation, but one on screen is refused', async (t) => {
+  const office = await setUpAppraisalOffice(t)
+  const {deps, hr, official} = office
+  const round = await openTestAppraisalRound(t, office)
+  const path = await scoreAndReviewAppraisal(t, office, official.id, '4')
+  await postAcceptedForm(t, hr, `${round}/results`)
+  addTrialInvariant(deps, 'Appraisal', 'appraisal', ({state}: {state: string}) => state === 'acknowledged')
+  const {version} = (await loadOfficialAppraisal(deps, official.id)).form
+  t.is((await official.client.post(`${path}/acknowledgement`, {version: String(version)})).status, 409)
+  t.is((await submitWithOverrides(hr, `${path}/paper`, {})).status, 303)
+  t.is(await countTrialViolations(deps), 1)
 })

@@ -1,5 +1,8 @@
 import {sql} from 'kysely'
 import type {Reader} from '#core'
+import {sumIndicatorWeights} from '../indicator/indicator.ts'
+import {openAgreementChangeStates} from './change.store.ts'
+import {getEditionAfterChange} from './change.ts'
 
 const duplicateCount = sql<number>`(select count(*) from agreement as other
   where other.unit_id = agreement.unit_id and other.fiscal_year = agreement.fiscal_year
@@ -12,7 +15,14 @@ const totalWeight = sql<number>`(select coalesce(sum(weight), 0) from indicator 
 export async function loadAgreementStates(db: Reader, ids: string[]) {
   const rows = await db
     .selectFrom('agreement')
-    .select(['id', 'state', 'signedOn', duplicateCount.as('duplicateCount'), totalWeight.as('totalWeight')])
+    .select([
+      'id',
+      'state',
+      'makerSignedOn',
+      'signedOn',
+      duplicateCount.as('duplicateCount'),
+      totalWeight.as('totalWeight'),
+    ])
     .where('id', 'in', ids)
     .where('state', '<>', 'cancelled')
     .execute()
@@ -23,6 +33,15 @@ export async function loadAgreementStates(db: Reader, ids: string[]) {
     .where('state', '=', 'signed')
     .orderBy('edition')
     .execute()
+  const pending = await db
+    .selectFrom('agreementChange')
+    .select(['agreementId', 'newEdition'])
+    .where('agreementId', 'in', ids)
+    .where('state', 'in', openAgreementChangeStates)
+    .execute()
+  const amendedWeights = new Map(
+    pending.map((change) => [change.agreementId, sumIndicatorWeights(getEditionAfterChange(change).indicators)]),
+  )
   const reports = await db
     .selectFrom('agreementReport')
     .select(['id', 'agreementId', 'endsOn', 'sentOn'])
@@ -32,6 +51,7 @@ export async function loadAgreementStates(db: Reader, ids: string[]) {
     ...row,
     duplicateCount: Number(row.duplicateCount),
     totalWeight: Number(row.totalWeight),
+    amendedWeight: amendedWeights.get(row.id) ?? 0,
     changes: changes.filter(({agreementId}) => agreementId === row.id),
     reports: reports.filter(({agreementId}) => agreementId === row.id),
   }))

@@ -1,6 +1,6 @@
 // Records a change to an agreement that both parties signed on paper before it was entered in Mukda.
 import {type Deps, type Tx, translator} from '#core'
-import {conflict, invalid, invalidField, orNotFound} from '#lib'
+import {conflict, invalid, orNotFound} from '#lib'
 import {correctPriorPaperApproval, submitForApproval, withdrawPriorPaperApproval} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
@@ -114,7 +114,6 @@ export const agreementChangeOnPaperHandler: SignatureHandler = {
     const {doneOn} = facts
     // If both parties signed on the same date, the correction applies to both signatures.
     const makerSignedOn = change.makerSignedOn === entry.doneOn ? doneOn : (change.makerSignedOn ?? doneOn)
-    if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')
     if (makerSignedOn !== change.makerSignedOn) {
       const name = (await findAgreementPaperSigner(tx.db, row.id, change.id, 'maker')) ?? null
       await withdrawSignatures(tx, entry)

@@ -16,11 +16,13 @@ export const agreementChanges = withEvents('agreementChange', {
 export const listAgreementChanges = (db: Reader, agreementId: string): Promise<AgreementChangeTable[]> =>
   db.selectFrom('agreementChange').selectAll().where('agreementId', '=', agreementId).orderBy('id', 'desc').execute()
 
+export const openAgreementChangeStates = ['draft', 'proposed', 'half-signed'] as const
+
 /** The change that is being drafted or signed, if there is one. */
 export const findOpenAgreementChange = (db: Reader, agreementId: string): Promise<AgreementChangeTable | undefined> =>
   db
     .selectFrom('agreementChange')
     .selectAll()
     .where('agreementId', '=', agreementId)
-    .where('state', 'in', ['draft', 'proposed', 'half-signed'])
+    .where('state', 'in', openAgreementChangeStates)
     .executeTakeFirst()

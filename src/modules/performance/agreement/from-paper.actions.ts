@@ -1,7 +1,7 @@
 // Records an agreement that both parties signed on paper before it was entered in Mukda.
 
 import {can, type Deps, type Reader, type Tx} from '#core'
-import {conflict, invalid, invalidField} from '#lib'
+import {conflict, invalid} from '#lib'
 import {
   correctPriorPaperApproval,
   listPartySignatures,
@@ -131,7 +131,6 @@ export const agreementOnPaperHandler: SignatureHandler = {
     const changedOn = (await listAgreementChanges(tx.db, row.id)).flatMap(({signedOn}) => signedOn ?? [])
     // If both parties signed on the same date, the correction applies to both signatures.
     const makerSignedOn = row.makerSignedOn === entry.doneOn ? doneOn : (row.makerSignedOn ?? doneOn)
-    if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')
     if (makerSignedOn !== row.makerSignedOn) {
       await withdrawSignatures(tx, entry)
       const {maker} = getAgreementSigners(row, row.decisionId ? await listPartySignatures(tx.db, row.decisionId) : [])

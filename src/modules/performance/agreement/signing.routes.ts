@@ -23,7 +23,6 @@ import {
 } from '#services/signatures'
 import type {Day} from '#thai'
 import {type Ctx, field, formGroup, idParam, type Routes} from '#web'
-import {buildFieldError} from '#web/fields'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {describeCascadeDeviation} from '../cascade/negotiation.ts'
 import {translateFormTexts} from '../forms.ts'
@@ -31,6 +30,7 @@ import {getFrameworkVersion} from '../framework/framework.ts'
 import {withExpectedStandIn} from '../paper/agreement.paper.ts'
 import {cancelAgreement} from './agreement.actions.ts'
 import {agreementTermsFields} from './agreement.fields.ts'
+import {listAgreementProblems} from './agreement.invariants.ts'
 import type {AgreementWithUnitName} from './agreement.store.ts'
 import {
   agreementChangeOnPaperKey,
@@ -63,10 +63,10 @@ const makerSignedOn = field.actDay({
   optional: true,
 })
 
-const validateSigningOrder = (days: {doneOn?: Day | undefined; makerSignedOn?: Day | null | undefined}) =>
-  days.doneOn && days.makerSignedOn && days.makerSignedOn > days.doneOn
-    ? [buildFieldError('makerSignedOn', 'agreement.fromPaper.makerLater')]
-    : []
+const createSigningOrderCheck =
+  ({clock}: Deps) =>
+  ({doneOn = null, makerSignedOn = null}: {[Name in 'doneOn' | 'makerSignedOn']?: Day | null | undefined}) =>
+    listAgreementProblems(clock.today(), {makerSignedOn, signedOn: doneOn})
 
 /** Creates the widgets of a form that states who signed for each party. */
 const createPartySignerWidgets =
@@ -167,7 +167,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     },
     version: (row) => row.version,
     page: async (row, t) => ({callout: await withDeviations(deps, row, t, null)}),
-    check: validateSigningOrder,
+    check: createSigningOrderCheck(deps),
     run: (tx, {id}, input, {version}) => recordSignedAgreement(tx, deps, id, {...input, version}),
     flash: 'agreement.said.signed',
   })
@@ -187,7 +187,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     values: ({makerName}) => ({makerName}),
     version: (row) => row.version,
     page: async (row, t) => ({callout: await withDeviations(deps, row, t, null)}),
-    check: validateSigningOrder,
+    check: createSigningOrderCheck(deps),
     run: (tx, {id}, input, {version}) => recordAgreementChangeFromPaper(tx, deps, id, {...input, version}),
     flash: 'agreement.said.signed',
   })

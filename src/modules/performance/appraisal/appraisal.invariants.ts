@@ -17,7 +17,7 @@ export const checkAfterRelease = (toldOn: Day | null, day: Day | null, field: st
     ? [{field, key: `${toldOn} ${day}`, message: {key: 'appraisal.problem.beforeTold', values: {toldOn, day}}}]
     : []
 
-export const checkNotInFuture = (today: Day, day: Day | null, field: string): Violation[] =>
+export const checkNotInFuture = (today: Day, day: Day | null, field: string | string[]): Violation[] =>
   day && day > today ? [{field, message: {key: 'appraisal.problem.notYet'}}] : []
 
 /** A result is released before it is acknowledged or complained about, and a grievance is filed before it is decided. */

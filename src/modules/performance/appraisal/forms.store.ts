@@ -83,6 +83,7 @@ export type IndicatorWithOwner = {
 export async function loadIndicatorsByOwner(
   db: Reader,
   fiscalYear: number,
+  onlyOwnerId?: string,
 ): Promise<Map<string, IndicatorWithOwner[]>> {
   const rows = await db
     .selectFrom('indicator')
@@ -92,9 +93,10 @@ export async function loadIndicatorsByOwner(
     .where('agreement.fiscalYear', '=', fiscalYear)
     .where('indicator.weight', '>', 0)
     .where('agreement.state', 'in', ['signed', 'half-signed'])
-    .where((where) =>
-      where.or([where('indicator.ownerOfficialId', 'is not', null), where('agreement.officialId', 'is not', null)]),
-    )
+    .where((where) => {
+      const owner = where.fn.coalesce('indicator.ownerOfficialId', 'agreement.officialId')
+      return onlyOwnerId ? where(owner, '=', onlyOwnerId) : where(owner, 'is not', null)
+    })
     .orderBy('indicator.number')
     .orderBy('indicator.id')
     .execute()

@@ -145,8 +145,7 @@ export function buildSegmentItems(
   person: AppraisedOfficial,
   share: AppraisalSegmentTable,
 ) {
-  const offices = listReportingLineUnits(house, share.unitId)
-  const owned = (indicators.get(person.id) ?? []).filter(({unitId}) => offices.includes(unitId))
+  const owned = listOwnedIndicators({house, indicators}, share)
   const behaviour = listPositionCompetencies(competencies, person)
   const resultWeights = normaliseWeights(owned.map(({weight}) => weight))
   const behaviourWeights = normaliseWeights(behaviour.map(() => 1))
@@ -169,11 +168,11 @@ export function buildSegmentItems(
     note: null,
   })
   return [
-    ...owned.map(({id, name, ...of}, at) =>
+    ...owned.map(({id, name, target}, at) =>
       item('result', at, {
         indicatorId: id,
         name,
-        target: formatTargets(of),
+        target,
         expected: null,
         weight: resultWeights[at] ?? 0,
       }),
@@ -182,6 +181,17 @@ export function buildSegmentItems(
       item('competency', at, {indicatorId: null, name, target: null, expected, weight: behaviourWeights[at] ?? 0}),
     ),
   ]
+}
+
+/** Lists the agreement indicators for which the official is responsible in the segment's office. */
+export function listOwnedIndicators(
+  {house, indicators}: Pick<AppraisalCreationContext, 'house' | 'indicators'>,
+  share: AppraisalSegmentTable,
+) {
+  const offices = listReportingLineUnits(house, share.unitId)
+  return (indicators.get(share.officialId) ?? [])
+    .filter(({unitId}) => offices.includes(unitId))
+    .map((indicator) => ({...indicator, target: formatTargets(indicator)}))
 }
 
 /** The targets of an indicator, the lowest level first, with their unit of measurement. */

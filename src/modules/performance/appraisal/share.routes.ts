@@ -1,4 +1,4 @@
-import {type Action, can, type Deps} from '#core'
+import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, getPageViewerContext, type PageViewerContext, pageHead, type Routes, show} from '#web'
@@ -13,6 +13,7 @@ import {
 } from './appraisal.store.ts'
 import {appraisalFormPath, appraisalSegmentPath, appraisalSegmentSubject, appraisalSubject} from './appraisal.ts'
 import {loadReportedIndicatorLevels} from './forms.store.ts'
+import {listIndicatorDifferences} from './proposed-indicators.actions.ts'
 import {canSeeAppraisalLevels} from './replaced-scoring.ts'
 import {
   type AppraisalSegmentRef,
@@ -104,6 +105,13 @@ export function appraisalSegmentRoutes(router: Routes, deps: Deps): void {
     if (!canDoAny(ctx, actions, record)) throw forbidden()
     return record
   }
+  async function buildDifferenceCallout(record: AppraisalSegmentData, t: Translate) {
+    const differences = await listIndicatorDifferences(deps.db, record)
+    const items = differences.map(({key, values}) => ({text: t(key, values), href: null}))
+    return items.length > 0
+      ? ({tone: 'attention', title: t('appraisal.difference.title'), text: null, items} as const)
+      : null
+  }
   form('agreed', {
     path: `${shareRoutePattern}/indicators`,
     load: shareFor([...scoringActions, 'self-assess']),
@@ -117,13 +125,13 @@ export function appraisalSegmentRoutes(router: Routes, deps: Deps): void {
     widgets: () => ({agreed: null}),
     values: buildAppraisalIndicatorFormValues,
     version: ({share}) => share.version,
-    page(record, t, ctx) {
+    async page(record, t, ctx) {
       const onPaper = canDoAny(ctx, ['transcribe'], record) && !canDoAny(ctx, ['assess'], record)
-      return translateFormTexts(
-        onPaper ? 'appraisal.indicatorsOnPaper' : 'appraisal.indicators',
-        t,
-        buildLeadValues(record),
-      )
+      const prefix = onPaper ? 'appraisal.indicatorsOnPaper' : 'appraisal.indicators'
+      return {
+        ...translateFormTexts(prefix, t, buildLeadValues(record)),
+        callout: await buildDifferenceCallout(record, t),
+      }
     },
     view: 'performance/appraisal/indicators',
     async model(record, {page}, ctx) {
@@ -162,8 +170,14 @@ export function appraisalSegmentRoutes(router: Routes, deps: Deps): void {
       values: async (record) =>
         buildAppraisalRatingFormValues(record, await loadReportedIndicatorLevels(deps.db, record), assesses),
       version: ({share}) => share.version,
-      page: (record, t, ctx) =>
-        translateFormTexts(getRatingFormMessagePrefix(record, assesses, ctx.state.caller), t, buildLeadValues(record)),
+      page: async (record, t, ctx) => ({
+        ...translateFormTexts(
+          getRatingFormMessagePrefix(record, assesses, ctx.state.caller),
+          t,
+          buildLeadValues(record),
+        ),
+        callout: await buildDifferenceCallout(record, t),
+      }),
       view: 'performance/appraisal/levels',
       model: async (record, {page}, ctx) =>
         appraisalRatingFormPage(

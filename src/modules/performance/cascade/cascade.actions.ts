@@ -3,8 +3,9 @@
 import type {Tx} from '#core'
 import {conflict, invalid, newId, notFound, type Problem} from '#lib'
 import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
+import {listAgreementProblems} from '../agreement/agreement.invariants.ts'
 import {findVisibleAgreement} from '../agreement/agreement.store.ts'
-import {formatWeight, hundredPercentWeight} from '../decimal.ts'
+import {formatWeight} from '../decimal.ts'
 import {type AgreementLevel, agreementLevels} from '../framework/framework.ts'
 import {type AgreementDraft, lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
 import {findVisibleIndicator, indicatorAuditDefinition} from '../indicator/indicator.store.ts'
@@ -37,7 +38,7 @@ export async function cascadeIndicator(tx: Tx, indicatorId: string, {agreements,
   if (!parent || !above) throw notFound()
   const drafts: AgreementDraft[] = []
   for (const id of agreements) drafts.push(await lockAgreementDraft(tx, id))
-  const problems = drafts.flatMap((draft) => validateTotalWeight(draft, parent, weight))
+  const problems = drafts.flatMap((draft) => validateTotalWeight(tx, draft, parent, weight))
   if (problems.length > 0) throw invalid(problems)
   for (const draft of drafts) {
     const {agreement, indicators: rows} = draft
@@ -69,12 +70,14 @@ export const recordIndicatorCascaded = (tx: Tx, {id, unitId}: AgreementTable, ca
 const findMatchingIndicator = ({indicators}: AgreementDraft, {id, name}: IndicatorTable): IndicatorTable | undefined =>
   indicators.find((each) => each.parentId === id || stripWhitespace(each.name) === stripWhitespace(name))
 
-function validateTotalWeight(draft: AgreementDraft, parent: IndicatorTable, weight: number): Problem[] {
+/** Words the invariant's error with the agreement's party, because one form changes several agreements. */
+function validateTotalWeight({today}: Tx, draft: AgreementDraft, parent: IndicatorTable, weight: number): Problem[] {
   const others = draft.indicators.filter((each) => each !== findMatchingIndicator(draft, parent))
   const total = sumIndicatorWeights(others) + weight
-  if (total <= hundredPercentWeight) return []
+  const before = {totalWeight: sumIndicatorWeights(draft.indicators)}
   const values = {name: draft.agreement.makerPost || draft.agreement.makerName, total: formatWeight(total)}
-  return [{field: 'weight', message: {key: 'cascade.problem.overWhole', values}}]
+  const message = {key: 'cascade.problem.overWhole', values}
+  return listAgreementProblems(today, {totalWeight: total}, before).map(({field}) => ({field, message}))
 }
 
 const copyIndicator = (

@@ -2,8 +2,9 @@ import {assertVersionUnchanged, can, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound, type Problem, Refusal} from '#lib'
 import {findDepartedOfficialIds, findExpectedLeaverIds, findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {isBeingCorrected} from '#services/approvals'
-import {fiscalYearStart} from '#thai'
+import {type Day, fiscalYearStart} from '#thai'
 import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
+import {listAgreementProblems} from '../agreement/agreement.invariants.ts'
 import {agreements} from '../agreement/agreement.store.ts'
 import {agreementChanges, findOpenAgreementChange} from '../agreement/change.store.ts'
 import {buildAgreementEdition, getEditionAfterChange} from '../agreement/change.ts'
@@ -26,7 +27,6 @@ import {
   targetFieldNames,
   validateIndicatorTargets,
   validateSummedPercentageIndicator,
-  validateWeightLimit,
 } from './indicator.ts'
 import {buildMeasurementColumns, type MeasurementInput, validateMeasurement} from './measurement.fields.ts'
 import {listAgreementResults} from './result.store.ts'
@@ -51,6 +51,7 @@ export async function findIndicatorOwner(
 /** Validates an indicator against the other indicators of its agreement. `id` is null for a new indicator. */
 export async function validateIndicator(
   db: Reader,
+  today: Day,
   {agreement, indicators}: AgreementDraft,
   id: string | null,
   input: Partial<IndicatorInput>,
@@ -61,14 +62,18 @@ export async function validateIndicator(
   if (isNew && (await findExpectedLeaverIds(db, [owner.id], fiscalYearStart(agreement.fiscalYear))).size > 0)
     owner.problems.push({field: 'owner', message: {key: 'agreement.problem.ownerGone'}})
   return [
-    ...validateWeightLimit(sumIndicatorWeights(others) + (input.weight ?? 0), 'weight'),
+    ...listAgreementProblems(
+      today,
+      {totalWeight: sumIndicatorWeights(others) + (input.weight ?? 0)},
+      {totalWeight: sumIndicatorWeights(indicators)},
+    ),
     ...validateIndicatorTargets(input, agreement.scale),
     ...owner.problems,
   ]
 }
 
 async function buildValidatedColumns(tx: Tx, draft: AgreementDraft, id: string | null, input: IndicatorInput) {
-  const problems = await validateIndicator(tx.db, draft, id, input)
+  const problems = await validateIndicator(tx.db, tx.today, draft, id, input)
   if (problems.length > 0) throw invalid(problems)
   const {agreement} = draft
   const {name, weight, measure, direction, dataSource, evidence} = input
@@ -228,8 +233,17 @@ export async function setIndicatorWeights(
 ): Promise<void> {
   const draft = await lockAgreementDraft(tx, agreementId)
   if (buildWeightsVersionToken(draft.indicators) !== version) throw conflict('refusal.changed')
-  const rows = draft.indicators.map((row) => {
-    const weight = weights.get(row.id) ?? row.weight
+  await saveIndicatorWeights(
+    tx,
+    draft,
+    draft.indicators.map((row) => weights.get(row.id) ?? row.weight),
+  )
+}
+
+/** Saves the weights of a locked draft, in the order of its indicators. @throws Refusal invalid unless they add up to 100 */
+export async function saveIndicatorWeights(tx: Tx, draft: AgreementDraft, weights: readonly number[]): Promise<void> {
+  const rows = draft.indicators.map((row, at) => {
+    const weight = weights[at] ?? row.weight
     return weight === row.weight ? row : {...row, weight, version: row.version + 1}
   })
   const problem = validateWeightsTotal(rows, sumIndicatorWeights(rows))

@@ -71,7 +71,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
       return {weight: left > 0 ? formatWeight(left) : '', direction: 'rising'}
     },
     model: async (_, {page}) => ({...(await page()), removal: null}),
-    check: (input, {draft}) => validateIndicator(deps.db, draft, null, input),
+    check: (input, {draft}) => validateIndicator(deps.db, deps.clock.today(), draft, null, input),
     run: (tx, {agreement}, input, {version}) => addIndicator(tx, agreement.id, {...input, version}),
     flash: 'agreement.said.indicatorAdded',
   })
@@ -99,7 +99,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
         removal: removalButton(page.action, row, translatorFor(ctx)),
       }
     },
-    check: (input, {draft, row}) => validateIndicator(deps.db, draft, row.id, input),
+    check: (input, {draft, row}) => validateIndicator(deps.db, deps.clock.today(), draft, row.id, input),
     run: (tx, {agreement, row}, input, {version}) => changeIndicator(tx, agreement.id, row.id, {...input, version}),
     flash: 'agreement.said.indicatorChanged',
   })

@@ -64,14 +64,6 @@ export function validateIndicatorTargets(input: Targets, scale: AgreementScale):
 export const sumIndicatorWeights = (rows: readonly Pick<IndicatorTable, 'weight'>[]): number =>
   rows.reduce((sum, {weight}) => sum + weight, 0)
 
-/** Validates that the total weight of an agreement's indicators does not exceed 100%. */
-export function validateWeightLimit(total: number, field: string): Problem[] {
-  if (total <= hundredPercentWeight) return []
-  return [
-    buildProblem(field, 'overWhole', {total: formatWeight(total), over: formatWeight(total - hundredPercentWeight)}),
-  ]
-}
-
 export const validateWholeWeight = (total: number): Problem[] =>
   total === hundredPercentWeight ? [] : [buildProblem('', 'notWhole', {total: formatWeight(total)})]
 

@@ -9,16 +9,20 @@ import {agreements} from '../agreement/agreement.store.ts'
 import {parseAgreementPeriods} from '../agreement/agreement.ts'
 import {adaptIndicatorToScaleAndPeriods} from '../agreement/change.actions.ts'
 import {createAgreementPartyFinder, getAgreementPartyLookupDate} from '../agreement/parties.ts'
+import {normaliseWeights} from '../appraisal/score.ts'
 import {isLowerAgreementLevel, recordIndicatorCascaded} from '../cascade/cascade.actions.ts'
 import {saveCascadedWeight} from '../cascade/negotiation.store.ts'
+import {hundredPercentWeight} from '../decimal.ts'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import {
   lockAgreementDraft,
   reassignIndicatorOwner,
   saveDraftIndicators,
+  saveIndicatorWeights,
   updateDraftIndicator,
 } from '../indicator/indicator.actions.ts'
 import {indicatorAuditDefinition} from '../indicator/indicator.store.ts'
+import {sumIndicatorWeights} from '../indicator/indicator.ts'
 import {
   listAgreementRenewals,
   listOwnerlessRenewedIndicators,
@@ -84,6 +88,7 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: R
   )
   const parties = createAgreementPartyFinder(deps, tx.db)
   const draftIds = new Map<string, string>()
+  const filledIds = new Set<string>()
   for (const {source, side, target, state, names, owners} of chosen) {
     const key = buildAgreementPartyKey(side)
     if (target && !draftIds.has(key)) {
@@ -99,8 +104,11 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: R
         : rules
     const id = target?.id ?? draftIds.get(key) ?? (await addAgreement(tx, parties, side, terms))
     draftIds.set(key, id)
-    if (state === 'open') await copyIndicators(tx, source, id, ownerOf)
+    if (state !== 'open') continue
+    await copyIndicators(tx, source, id, ownerOf)
+    filledIds.add(id)
   }
+  for (const id of filledIds) await scaleExcessWeights(tx, id)
   await linkCascade(tx, year, new Set(draftIds.values()))
   return draftIds.size
 }
@@ -136,10 +144,7 @@ async function createOwnerFilter({db, today}: {db: Reader; today: Day}, ids: rea
   }
 }
 
-/**
- * Copies last year's indicators into a draft agreement, skipping those that it already has. If units have merged, their
- * combined weights exceed 100%. They must then be adjusted before the draft can be signed.
- */
+/** Copies last year's indicators into a draft agreement, skipping those that it already has. */
 async function copyIndicators(
   tx: Tx,
   source: AgreementWithIndicators,
@@ -160,6 +165,13 @@ async function copyIndicators(
   await saveDraftIndicators(tx, draft, [...draft.indicators, ...copies])
   for (const row of copies)
     agreements.tell(tx, agreement, 'indicator-added', {after: indicatorAuditDefinition.fieldsOf(row)})
+}
+
+/** Scales a draft's weights down to 100 in proportion, if the indicators of merged units have pushed them over it. */
+async function scaleExcessWeights(tx: Tx, id: string): Promise<void> {
+  const draft = await lockAgreementDraft(tx, id)
+  if (sumIndicatorWeights(draft.indicators) > hundredPercentWeight)
+    await saveIndicatorWeights(tx, draft, normaliseWeights(draft.indicators.map(({weight}) => weight)))
 }
 
 /**

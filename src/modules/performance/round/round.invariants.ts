@@ -9,7 +9,7 @@ import {roundSubject} from './round.ts'
 const deadlines = ['agreedBy', 'scoredBy', 'reviewedBy', 'acknowledgedBy'] as const
 
 type Column = (typeof deadlines)[number] | `${'results' | 'behaviour'}Weight` | `${'starts' | 'ends'}On`
-type StepDate = `${'approved' | 'announced' | 'told' | 'firstResult' | 'published'}On`
+type StepDate = `${'approved' | 'announced' | 'screened' | 'told' | 'firstResult' | 'published'}On`
 
 /** A form leaves out the values that it could not read. */
 type RoundState = {[Name in Column]?: AppraisalRoundTable[Name] | undefined} & {[Name in StepDate]?: Day | null}
@@ -32,6 +32,15 @@ function checkDeadlines(round: RoundState): Violation[] {
   })
 }
 
+/** The date can come from the round's own form, from a committee's opinion or from a salary round. */
+function checkScreening({screenedOn = null, endsOn}: RoundState, today: Day): Violation[] {
+  const field = ['screenedOn', 'meetingId']
+  const day = endsOn && `${endsOn.slice(0, 8)}01`
+  return screenedOn && day && screenedOn < day
+    ? [{field, key: screenedOn, message: {key: 'salaryRound.problem.tooEarly', values: {day}}}]
+    : checkNotInFuture(today, screenedOn, field)
+}
+
 function checkSteps(round: RoundState, today: Day): Violation[] {
   const {approvedOn, announcedOn = null, toldOn = null, firstResultOn = null, publishedOn = null} = round
   return [
@@ -47,12 +56,20 @@ function checkSteps(round: RoundState, today: Day): Violation[] {
   ]
 }
 
-/** A round's weights add up to 100, and its deadlines and its steps are in the order of their dates. */
+/**
+ * A round's weights add up to 100, its deadlines and its steps are in the order of their dates, and it is not screened
+ * before its last month.
+ */
 export const roundConsistency = defineInvariant({
   name: 'performance.appraisal-round',
   record: roundSubject,
   table: 'appraisalRound',
   correctedBy: 'edit',
   load: loadRoundDates,
-  check: (round: RoundState, today) => [...checkWeights(round), ...checkDeadlines(round), ...checkSteps(round, today)],
+  check: (round: RoundState, today) => [
+    ...checkWeights(round),
+    ...checkDeadlines(round),
+    ...checkScreening(round, today),
+    ...checkSteps(round, today),
+  ],
 })

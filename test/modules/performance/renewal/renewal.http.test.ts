@@ -179,7 +179,7 @@ test('a draft that names the former governor is updated to the new governor on s
 })
 
 for (const when of ['before', 'after'])
-  test(`the indicators of an agency that is merged ${when} the renewal are added to its successor's draft`, async (t) => {
+  test(`the indicators of an agency that is merged ${when} the renewal are added to its successor's draft, whose weights are scaled to 100`, async (t) => {
     const {hr, id, drafted, merge, renew, draftOf, post} = await august(t)
     const other = await drafted({unitId: id(health)})
     for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${other}/indicators`, each)
@@ -187,7 +187,7 @@ for (const when of ['before', 'after'])
     await merge(health, treasury)
     await renew()
     const page = await readAgreementPage(hr, await draftOf(treasury))
-    t.is(page.total, '135.5')
+    t.is(page.total, '100')
     t.regex(page.indicators[3].baseline, /สาธารณสุข/)
     t.is((await readAgreementPage(hr, renewal)).act, null)
     if (when === 'after') t.regex((await post(await draftOf(health), 'proposal')).text, /ยุบหรือรวม/)

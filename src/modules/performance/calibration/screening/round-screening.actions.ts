@@ -1,7 +1,6 @@
 // Records the screening of an appraisal round as just a date and an opinion. Neither the committee nor its meeting has
 // to exist in Mukda.
 import type {Tx} from '#core'
-import {invalidField} from '#lib'
 import {listDisabledModules} from '#services/settings'
 import type {Day} from '#thai'
 import {markImportedResultsReleased} from '../../appraisal/appraisal.store.ts'
@@ -31,13 +30,10 @@ export async function saveRoundScreening(tx: Tx, round: AppraisalRoundTable, inp
   await addResultsToPersonnelFiles(tx, round)
 }
 
-/** Records or corrects a round's screening. Its date must not be before the round's last month. */
+/** Records or corrects a round's screening. */
 export async function recordRoundScreening(tx: Tx, id: string, input: Screening, version: number): Promise<void> {
   await lockEditableAppraisalRound(tx, id, 'announced', 'open', 'told')
   const round = await appraisalRounds.locked(tx, id, version)
-  const earliest = `${round.endsOn.slice(0, 8)}01`
-  if (input.screenedOn > tx.today) throw invalidField('screenedOn', 'appraisal.problem.notYet')
-  if (input.screenedOn < earliest) throw invalidField('screenedOn', 'salaryRound.problem.tooEarly', {day: earliest})
   await saveRoundScreening(tx, round, input)
 }
 

@@ -17,6 +17,7 @@ import {
 import {buildFieldError} from '#web/fields'
 import type {AppraisalRoundTable} from '../../appraisal/tables.ts'
 import {toNamedSelectOptions} from '../../forms.ts'
+import {roundConsistency} from '../../round/round.invariants.ts'
 import {appraisalRounds} from '../../round/round.store.ts'
 import {appraisalsCrumb, formatAppraisalRoundName, roundPath} from '../../round/round.ts'
 import {findOfficeLabel, scoreDistributionPath, screeningSubject} from '../calibration.ts'
@@ -65,6 +66,8 @@ export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
     },
     values: (round) => round,
     version: ({version}) => version,
+    check: ({screenedOn = null}, round) =>
+      roundConsistency.listProblems(deps.clock.today(), {...round, screenedOn}, round),
     run: (tx, {id}, input, {version}) => recordRoundScreening(tx, id, input, version),
   })
   form('committee', {
