@@ -6,6 +6,7 @@ import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
 import {courseInput, developmentRootPath} from '../../support/modules/development/development.ts'
 import {isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
 import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
+import {submitWithOverrides} from '../../support/modules/salary/salary.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {deputyName, deputySignature, insertDeputyWithMandates} from '../../support/services/deputy.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
@@ -213,4 +214,27 @@ test('printing the draft notes its wording, so that a later default does not cha
   await print()
   const {wordingKind, printedId} = await deps.db.selectFrom('documentDraft').selectAll().executeTakeFirstOrThrow()
   t.truthy(wordingKind && printedId)
+})
+
+test('the draft plan follows a course that is added and corrected', async (t) => {
+  const {hr, print, setAims} = await officeWithDocument(t)
+  await setAims('พัฒนาทีม')
+  const course = await postAcceptedForm(t, hr, `${developmentRootPath}/courses/new`, courseInput({title: 'ชื่อเดิม'}))
+  t.regex(await print(), /ชื่อเดิม/)
+  t.is((await submitWithOverrides(hr, `${course}/edit`, {title: 'ชื่อใหม่'})).status, 303)
+  t.regex(await print(), /ชื่อใหม่/)
+  t.notRegex(await print(), /ชื่อเดิม/)
+})
+
+test('the draft decorations list follows a nomination that is changed and dropped', async (t) => {
+  const {hr, official, print} = await officeWithDocument(t, 'decoration-list')
+  const step = (view: string, fields = {}) =>
+    postAcceptedForm(t, hr, `/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})
+  const choice = {step: 'change', decoration: 'ตริตาภรณ์ช้างเผือก (ต.ช.)', ground: 'ตามที่กรมแจ้ง'}
+  await step('reach', choice)
+  t.regex(await print(), /สมชาย.*ต\.ช\./s)
+  await step('proposed', {...choice, decoration: 'ทวีติยาภรณ์ช้างเผือก (ท.ช.)'})
+  t.regex(await print(), /สมชาย.*ท\.ช\./s)
+  await step('proposed', {step: 'drop', whyDropped: 'ย้ายไปแล้ว'})
+  t.notRegex(await print(), /ท\.ช\./)
 })

@@ -57,6 +57,11 @@ export const servicesCopies: Copy[] = [
     test: changeOfMind,
   },
   {
+    what: 'the differences of an appraisal’s edited or agreed indicators, from the signed agreements',
+    follows: 'derived',
+    test: changeOfMind,
+  },
+  {
     what: 'the level that is offered for an indicator of an appraisal, from the submitted report',
     follows: 'derived',
     test: 'modules/performance/appraisal/appraisal-forms.http.test.ts',
@@ -86,5 +91,82 @@ export const servicesCopies: Copy[] = [
   {
     what: 'the document and the signer’s lines of an approval request, from the record and the signer',
     stays: 'They were submitted or signed. A later difference is shown on the request.',
+  },
+  {
+    what: 'the name of an account, from its personnel file',
+    follows: 'listener',
+    test: 'services/approvals/signer-name.http.test.ts',
+  },
+  {
+    what: 'a mandate, from the personnel order that grants it',
+    follows: 'listener',
+    test: 'modules/personnel/order/correction/correction.http.test.ts',
+  },
+  {
+    what: 'the end of a role, from its holder’s transfer or departure',
+    follows: 'listener',
+    test: 'modules/personnel/official/forthcoming/first-of-october.http.test.ts',
+  },
+  {what: 'a search entry, from its record', follows: 'listener', test: 'services/search/search.http.test.ts'},
+  {
+    what: 'an entry of a calendar feed, from its deadline',
+    follows: 'derived',
+    test: 'services/calendar/feed.http.test.ts',
+  },
+  {
+    what: 'the wording of a draft that was not printed, from the office’s default',
+    follows: 'derived',
+    test: 'services/documents/signing.http.test.ts',
+  },
+  {
+    what: 'the approval on an archived document, from its signatures',
+    follows: 'derived',
+    test: 'services/approvals/edition-approval.http.test.ts',
+  },
+  {
+    what: 'the address of a waiting email, from its recipient’s account',
+    follows: 'derived',
+    test: 'services/mail/outbox.db.test.ts',
+  },
+  {
+    what: 'the wording of a printed draft, from the office’s default',
+    stays: 'The printout may be signed. Its authors are told if the default changes.',
+  },
+  {
+    what: 'an archived edition, from its record and the office’s names',
+    stays: 'It is the text that was issued. A correction is a further edition.',
+  },
+  {
+    what: 'the signer’s name and position in a signature, from the account and the mandate',
+    stays: 'They are those under which the person signed.',
+  },
+  {
+    what: 'the scans of a request that holds a signer’s changes, from the signed request',
+    stays: 'They are the paper that was signed.',
+  },
+  {what: 'the cover note and attachments of an emailed document, from the document', stays: 'They were sent.'},
+  {
+    what: 'the subject in a number register, from the numbered document',
+    stays: 'It records the subject under which the number was issued.',
+  },
+  {
+    what: 'the public copy of a file, from the uploaded file',
+    stays: 'It is made from a content that never changes, and is deleted with the file.',
+  },
+  {
+    what: 'a successor’s role, from the role that is handed over',
+    stays: 'It is a grant of its own, which a second person confirms.',
+  },
+  {
+    what: 'the head who is suggested in an invitation, from the register',
+    stays: 'It is only a suggestion, which the inviter confirms.',
+  },
+  {
+    what: 'a year’s list of holidays, from the built-in holidays',
+    stays: 'It is a starting value, and the office’s list then replaces it.',
+  },
+  {
+    what: 'the values in an event of the audit trail, from the record',
+    stays: 'They are the evidence of what was written.',
   },
 ]

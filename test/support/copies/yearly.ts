@@ -24,18 +24,29 @@ export const yearlyCopies: Copy[] = [
     stays: 'The agency adopts the text as its own assessment, and the row’s readers may not all read the finding.',
   },
   {
+    what: 'the mark on a row of Por Kor 5 whose finding was withdrawn, from that finding',
+    follows: 'derived',
+    test: 'modules/control/report.http.test.ts',
+  },
+  {
     what: 'the agencies that are asked for an assessment, from last year’s request',
     stays: 'They are only ticked in advance.',
   },
   {what: 'a risk plan, from last year’s risks', stays: startingValue},
+  {what: 'the draft of a risk plan, from its risks', follows: 'derived', test: 'modules/control/plan.http.test.ts'},
   {
     what: 'the approved risks and the reported results, from the plan’s risks',
     stays: 'The governor’s signature freezes them. A revision is approved again.',
   },
   {
-    what: 'the draft ethics plan and report, from the year’s activities, questions and breaches',
+    what: 'the draft ethics plan and the report’s results of it, from the planned activities',
     follows: 'derived',
-    test: 'modules/duties/ethics-records.http.test.ts',
+    test: 'modules/duties/ethics-documents.http.test.ts',
+  },
+  {
+    what: 'the draft ethics report, from the year’s activities, questions and breaches',
+    follows: 'derived',
+    test: 'modules/duties/ethics.http.test.ts',
   },
   {
     what: 'an ethics activity’s title and kind, from the planned activity',
@@ -67,6 +78,11 @@ export const yearlyCopies: Copy[] = [
   {
     what: 'a PMQA improvement’s opportunity, from the unmet check points',
     stays: 'It names the gap that the action was planned to close, also after it is closed.',
+  },
+  {
+    what: 'the draft PMQA self-assessment, from its answers',
+    follows: 'derived',
+    test: 'modules/duties/pmqa.http.test.ts',
   },
   {
     what: 'the marks of a reviewed PMQA self-assessment, from its answers',
