@@ -12,6 +12,7 @@ import {
   toSortAndGroupParams,
   validateArrangement,
 } from './arrangement.ts'
+import {formatRowGroupLabel} from './list-column.ts'
 import {buildListPanels, findOpenPanel, panelParameter} from './panels.page.ts'
 import {hasRefusedFilters, refuseFiltersOnPage} from './refused-filters.ts'
 
@@ -164,10 +165,16 @@ export async function arrangePrintedRows<Row>(ctx: Ctx, source: ListSource<Row>,
   const problems = validateArrangement(query, source.columns)
   if (problems.length > 0) throw invalid(problems)
   const arrangement = {...parseListSortAndGrouping(query, source.columns), countBy: []}
-  const chips = buildSortAndGroupChips({source, arrangement: {...arrangement, sort: null}, linkTo: () => '', t})
+  const selected = arrangement.selections.map(({column, key}) => {
+    const value = formatRowGroupLabel(column, key, t)
+    return value.startsWith(column.label) ? value : `${column.label} ${value}`
+  })
+  const ranges = [...Map.groupBy(arrangement.dateBounds, ({column}) => column.label)].map(([label, bounds]) =>
+    [label, ...bounds.map(({end, day}) => t(end === 'from' ? 'list.printedFrom' : 'list.printedTo', {day}))].join(' '),
+  )
   return {
     rows: await readSortedFilteredRows(source, arrangement),
-    conditions: chips.map(({label}) => label),
+    conditions: [...selected, ...ranges],
     parameters: toSortAndGroupParams(arrangement),
   }
 }

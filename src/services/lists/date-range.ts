@@ -55,3 +55,10 @@ export function buildDateRangeFields<Row>(query: Query, columns: readonly ListCo
   // The form says once how to write a date.
   return list.map((field) => ({...field, help: null, describedBy: field.error ? `${field.id}-error` : ''}))
 }
+
+/** Reads the range of one date column from a query, for a list that loads its rows by that range. */
+export function readDateRange(query: Query, name: string): {from: Day | null; to: Day | null} {
+  const {bounds} = parseDateBounds(query, [{name, label: '', kind: 'day', value: () => null}])
+  const dayAt = (end: (typeof ends)[number]) => bounds.find((bound) => bound.end === end)?.day ?? null
+  return {from: dayAt('from'), to: dayAt('to')}
+}

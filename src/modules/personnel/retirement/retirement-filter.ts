@@ -1,6 +1,6 @@
 // The filter of the retirement list, parsed from the URL's query parameters.
 
-import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
+import {addDays, type Day, endOfTime, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {choiceFilter, choiceFilters, readFilters, yearFilter} from '#web/fields'
 import type {OfficialListParams} from '../official/list/list.ts'
 import {officialsPath, personnelTypes} from '../official/official.ts'
@@ -25,6 +25,13 @@ export const retirementDateRange = (first: number, last = first): RetirementDate
   from: addDays(fiscalYearStart(first), 1),
   until: addDays(fiscalYearEnd(last), 2),
 })
+
+/** The range of all retirement dates. */
+export const allRetirementDates: RetirementDateRange = {from: '1900-01-01', until: endOfTime}
+
+/** Whether the filter leaves the years at their default, the next ten. */
+export const coversAllYears = ({from, to}: RetirementFilter, years: readonly number[]): boolean =>
+  from === years[0] && to === years.at(-1)
 
 /** Returns the fiscal year of an official's last day in service, which is the day before `retiresOn`. */
 export const retirementFiscalYear = (retiresOn: Day): number => fiscalYearOf(addDays(retiresOn, -1))

@@ -16,6 +16,7 @@ import {levelsByPositionType, positionLevels, positionTypes} from '../position/p
 import {type UnitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {retirementNoticePath} from './notice.paper.ts'
 import {
+  coversAllYears,
   type RetirementFilter,
   retirementBreakdowns,
   retirementFilterToParams,
@@ -69,6 +70,8 @@ type RetirementsPageData = {
   directory: UnitDirectory
   today: Day
   later: boolean
+  /** Whether the user has typed a range of dates. */
+  hasDates: boolean
   /** Whether the user may export any of the listed officials. */
   exports: boolean
   /** Whether the user may print the announcement of a year's retirements. */
@@ -163,9 +166,8 @@ export function retirementsPage(read: RetirementsPageData, ordered: DepartureOrd
     label,
     href: withQuery(retirementsPath, retirementFilterToParams(resetFilters(filter, years, names), years)),
   })
-  const isAll = filter.from === years[0] && filter.to === years.at(-1)
   const chips = [
-    ...(isAll ? [] : [chip(['from', 'to'], rangeText(filter, t))]),
+    ...(coversAllYears(filter, years) ? [] : [chip(['from', 'to'], rangeText(filter, t))]),
     ...(filter.unit ? [chip(['unit'], directory.get(filter.unit)?.label ?? filter.unit)] : []),
     ...Object.entries(filter.only).map(([name, value]) => chip([name], value)),
   ]
@@ -203,9 +205,11 @@ export function retirementsPage(read: RetirementsPageData, ordered: DepartureOrd
       rows.length > 0
         ? null
         : {
-            why: t('personnel.retirement.none', {range: rangeText(filter, t)}),
+            why: read.hasDates
+              ? t('personnel.retirement.noneInDates')
+              : t('personnel.retirement.none', {range: rangeText(filter, t)}),
             todo: null,
-            action: chips.length > 0 ? {label: t('list.clear'), href: retirementsPath} : null,
+            action: chips.length > 0 || read.hasDates ? {label: t('list.clear'), href: retirementsPath} : null,
           },
   }
 }
@@ -227,13 +231,19 @@ export function retirementsDocument(
 ) {
   const {filter, years, directory, rows} = read
   const of = [directory.get(filter.unit)?.label, ...Object.values(filter.only), ...conditions].filter(Boolean).join(' ')
+  const printedYears = years.filter((year) => year >= filter.from && year <= filter.to)
+  const counted = read.counted.filter(({retiresOn}) => printedYears.includes(retirementFiscalYear(retiresOn)))
   return {
     title: t('personnel.retirement.many'),
     crumbs: [],
     of,
-    sentence: conditions.length > 0 ? t('list.selected', {count: read.count}) : sentenceOf(read, t),
-    chart: buildYearsChart(read, t),
-    ahead: t('personnel.retirement.aheadOf', {from: years[0] ?? 0, to: years.at(-1) ?? 0}),
+    sentence:
+      conditions.length > 0 && !read.isOwnOnly
+        ? t('personnel.retirement.selected', {count: read.count})
+        : sentenceOf(read, t),
+    // The yearly counts know nothing of the conditions, and would contradict the list below them.
+    chart: conditions.length > 0 ? null : buildYearsChart({...read, counted, years: printedYears}, t),
+    ahead: t('personnel.retirement.aheadOf', {range: rangeText(filter, t)}),
     by: t(`personnel.retirement.by.${filter.by}`),
     items: rows.map((row, at) => ({...buildRow(row, read, t), post: formatPositionName(row), place: at + 1})),
     cut: read.later ? t('personnel.retirement.cut', {count: rows.length}) : null,

@@ -7,6 +7,7 @@ import {
   arrangePrintedRows,
   buildSortedOrGroupedExport,
   listRoutes,
+  readDateRange,
   type SpreadsheetExport,
 } from '#services/lists'
 import {arabicDigits, formatDay, fullName} from '#thai'
@@ -32,7 +33,10 @@ import {
   findRetirementNoticeWordingId,
   retirementNoticePath,
 } from './notice.paper.ts'
+import {isRangeOfLastDays} from './retirement.ts'
 import {
+  allRetirementDates,
+  coversAllYears,
   listUpcomingRetirementYears,
   readRetirementFilter,
   retirementDateRange,
@@ -55,7 +59,7 @@ const batchSize = 500
 
 /** The list of people leaving service as a workbook, limited to what the reader may export. */
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
-  const {ability, filter, directory, asked: params} = await readRequest(ctx, deps)
+  const {ability, filter, directory, byLastDay, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const {db} = deps
   const unitId = resolveExportUnitId(directory, filter.unit)
@@ -85,7 +89,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
         row.retiresOn === null ? null : retirementFiscalYear(row.retiresOn),
       ]
   }
-  const source = retirementsSource(db, ability, {question, directory}, t)
+  const source = retirementsSource(db, ability, {question, directory, byLastDay}, t)
   return buildSortedOrGroupedExport(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, (arranged) => ({
     name: t('personnel.retirement.many'),
     sheet: t('personnel.retirement.many'),
@@ -118,7 +122,7 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
   router.get(`${retirementsPath}/print`, async (ctx) => {
     const read = await readList(ctx, deps, maxPrintedRows)
     const t = translator('th')
-    const question = {question: read.reading, directory: read.directory}
+    const question = {...read, question: read.reading}
     const {rows, ...selection} = await arrangePrintedRows(
       ctx,
       retirementsSource(deps.db, ctx.state.caller.ability, question, t),
@@ -138,7 +142,7 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
 async function loadPage(ctx: Ctx, deps: Deps) {
   const {ability, t} = getPageViewerContext(ctx, deps)
   const usual = await readList(ctx, deps, officialListPageSize)
-  const source = retirementsSource(deps.db, ability, {question: usual.reading, directory: usual.directory}, t)
+  const source = retirementsSource(deps.db, ability, {...usual, question: usual.reading}, t)
   const list = await applyListSortAndGrouping(ctx, source, {pageSize: officialListPageSize})
   const read = {...usual, rows: list.rows ?? usual.rows}
   const page = retirementsPage(read, await loadDepartureOrders(ctx, deps, read), t)
@@ -157,12 +161,17 @@ async function readRequest(ctx: Ctx, deps: Deps) {
   const filter = readRetirementFilter(parseQueryParams(ctx), years)
   const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
-  const params = {span: retirementDateRange(filter.from, filter.to), units, only: filter.only}
-  return {ability, today, years, filter, directory, asked: params}
+  const typed = readDateRange(parseQueryParams(ctx), 'retiresOn')
+  const hasDates = typed.from !== null || typed.to !== null
+  // Typed dates replace the default of ten years. The list's source then selects the rows within them.
+  const span =
+    hasDates && coversAllYears(filter, years) ? allRetirementDates : retirementDateRange(filter.from, filter.to)
+  const params = {span, units, only: filter.only}
+  return {ability, today, years, filter, directory, hasDates, byLastDay: isRangeOfLastDays(typed), asked: params}
 }
 
 async function readList(ctx: Ctx, deps: Deps, limit: number) {
-  const {ability, today, years, filter, directory, asked: params} = await readRequest(ctx, deps)
+  const {ability, today, years, filter, directory, hasDates, byLastDay, asked: params} = await readRequest(ctx, deps)
   const {db} = deps
   const reading = {...params, may: 'read' as const}
   const after = decodeDateCursor(parseQueryParams(ctx).after ?? '')
@@ -180,6 +189,8 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
     filter,
     years,
     directory,
+    hasDates,
+    byLastDay,
     today,
   }
 }
@@ -187,7 +198,7 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
 /** Lists the officials whose retirement date fell in an earlier year, but whose departure has not been recorded. */
 function stillInService(ctx: Ctx, deps: Deps, {reading, filter}: Awaited<ReturnType<typeof readList>>) {
   const reader = getPageViewerContext(ctx, deps)
-  const before = {...reading, span: {from: '1900-01-01', until: reading.span.from}}
+  const before = {...reading, span: {...allRetirementDates, until: retirementDateRange(filter.from).from}}
   return loadPriorYearBacklogCard(filter.from, reader, async () =>
     (await listRetirements(deps.db, reader.ability, before, {after: null, limit: maxUnfinishedWorkItems})).map(
       (row) => ({

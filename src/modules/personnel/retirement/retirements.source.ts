@@ -1,6 +1,7 @@
 // The columns by which the list of people leaving service can be sorted and counted.
 import type {Ability, Reader, Translate} from '#core'
 import type {ListSource} from '#services/lists'
+import {addDays} from '#thai'
 import {agencyColumn, nameColumn, rankedLevelNames} from '../list-columns.ts'
 import {formatPositionLevel, personnelTypes} from '../official/official.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
@@ -10,7 +11,7 @@ import {listRetirements, type Retirement, type RetirementQuery} from './retireme
 export const retirementsSource = (
   db: Reader,
   ability: Ability,
-  {question, directory}: {question: RetirementQuery; directory: UnitDirectory},
+  {question, directory, byLastDay}: {question: RetirementQuery; directory: UnitDirectory; byLastDay: boolean},
   t: Translate,
 ): ListSource<Retirement> => ({
   columns: [
@@ -29,13 +30,12 @@ export const retirementsSource = (
       value: (row) => row.personnelType,
       order: personnelTypes,
     },
-    // This date cannot be used to group by fiscal year. It is the first day out of service, 1 October, which already
-    // falls in the next fiscal year. The separate `year` column is for grouping.
+    // This date depends on the typed range, so the separate `year` column is for grouping.
     {
       name: 'retiresOn',
-      label: t('personnel.retirement.on'),
+      label: t(byLastDay ? 'personnel.retirement.lastDay' : 'personnel.retirement.on'),
       kind: 'day',
-      value: (row) => row.retiresOn,
+      value: ({retiresOn}) => retiresOn && (byLastDay ? addDays(retiresOn, -1) : retiresOn),
       sortOnly: true,
     },
     {

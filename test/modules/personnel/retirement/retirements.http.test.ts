@@ -10,6 +10,7 @@ import {
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../../support/app.ts'
 import {countQueries} from '../../../support/databases/queries.ts'
+import {downloadWorkbookAsCsv} from '../../../support/modules/integrity/traces.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../../support/people.ts'
@@ -55,6 +56,35 @@ test('the printed list has the rows that the page selects by date, and names the
   t.deepEqual([text.includes('นายหนึ่ง'), text.includes('นายสอง')], [false, true])
   t.regex(text, /(2571|๒๕๗๑)<\/p>/)
   t.is((await head.get('/personnel/officials/retirements/print?from.retiresOn=soon')).status, 422)
+})
+
+test('a range of dates selects by the last day in service, on the page, in print and in the export', async (t) => {
+  const {sign, deps, treasuryId} = await register(t)
+  await insertTestOfficial(deps, treasuryId, {birthDate: '1980-05-01', firstName: 'สี่'})
+  const head = await sign(['hr-head'])
+  for (const [from, to, name] of [
+    ['1/10/2026', '30/9/2027', 'หนึ่ง'],
+    ['1/10/2027', '30/9/2028', 'สอง'],
+    ['1/10/2027', '1/10/2027', 'หนึ่ง'],
+    ['1/1/2040', '31/12/2041', 'สี่'],
+  ]) {
+    const page = (
+      await head.getJson(`/personnel/officials/retirements?from.retiresOn=${from}&to.retiresOn=${to}`)
+    ).json()
+    t.deepEqual(names(page), [`นาย${name} ใจดี`])
+    t.deepEqual(names((await head.getJson(page.print)).json()), names(page))
+    t.deepEqual((await downloadWorkbookAsCsv(head, page.export.href)).text.match(/นาย\S+ ใจดี/g), names(page))
+  }
+})
+
+test('a filtered printout says its dates in words, and counts no other years', async (t) => {
+  const head = await (await register(t)).sign(['hr-head'])
+  const print = async (query: string) => (await head.getJson(`/personnel/officials/retirements/print?${query}`)).json()
+  t.like(await print('from.retiresOn=2026-10-01&to.retiresOn=2027-09-30'), {
+    of: 'วันรับราชการวันสุดท้าย ตั้งแต่วันที่ 1 ตุลาคม พ.ศ. 2569 ถึงวันที่ 30 กันยายน พ.ศ. 2570',
+    chart: null,
+  })
+  t.deepEqual([(await print('to=2570')).chart.total, (await print('')).chart.total], [1, 2])
 })
 
 test('the list shows an official born on 1 October retiring a year before one born on 2 October', async (t) => {
