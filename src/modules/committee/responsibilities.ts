@@ -54,6 +54,7 @@ const seat: ResponsibilityKind = {
   label: 'committee.handover.seats',
   columns: ['committee_member.official_id', 'committee_member.account_id'],
   dated: true,
+  needsNoRole: true,
   mayLapse: true,
   of: seatsWhere((capacity) => capacity !== 'elected'),
   back: {

@@ -53,6 +53,8 @@ export type ResponsibilityKind = {
    * to take effect on the handover date. Without this flag, the transfer is not made until that date arrives.
    */
   dated?: true
+  /** Set if the responsibility is never done in a role. Its transfer then does not wait for the successor's roles. */
+  needsNoRole?: true
   /** Set if the responsibility can end without a successor. */
   mayLapse?: true
   /**
@@ -72,6 +74,8 @@ export type ResponsibilityKind = {
    * confirmation, to find out which work waits only for it. The caller must roll the transaction back.
    */
   simulate?(tx: Tx, passing: Pick<ResponsibilityTransfer, 'id' | 'to' | 'day'>): Promise<void>
+  /** Set together with `simulate`. Whether the successor has the same responsibility in force on `day`. */
+  isHeldBySuccessor?(db: Reader, passing: Pick<ResponsibilityTransfer, 'id' | 'to' | 'day'>): Promise<boolean>
   /**
    * Gives a transferred responsibility back to its original holder. Implement this only if the successor cannot simply
    * hand it back with an ordinary handover.

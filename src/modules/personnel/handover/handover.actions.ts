@@ -24,7 +24,9 @@ import {
   type HandoverView,
   hashResponsibilityKey,
   listHandoverUsers,
-  listPromisedRoles,
+  listUnsettledRoles,
+  selectMissingRoles,
+  waitsForRoles,
 } from './handover.read.ts'
 import {responsibilityTransfers, selectResponsibilityTransfers} from './handover.store.ts'
 import {handoverNoticeDays, handoverPath, type ResponsibilityTransferRow} from './handover.ts'
@@ -136,35 +138,38 @@ async function listAgreedTransfers(deps: Deps, handover: Handover, choices: read
 }
 
 /**
- * Selects the transfers that are refused only because the successor's role, which passes in the same handover, is not
- * in force yet. They are scheduled, and wait for the role.
+ * Selects the transfers to a successor whose role, which passes in the same handover, will not be in force yet. They
+ * are scheduled, and wait for the role. A transfer that would be refused even with the role is left out.
  */
 async function selectAwaitingRole(deps: Deps, caller: Caller, handover: Handover, changes: HandoverChoice[], day: Day) {
   const {from, today} = handover
   const roles = [
-    ...(await listPromisedRoles(deps.db, handover)).filter(({key}) => !changes.some(({row}) => row.key === key)),
-    ...changes.flatMap(({row: {kind, item}, to}) =>
-      kind.simulate && to ? {kind, id: item.id, successorId: to.officialId} : [],
+    ...(await listUnsettledRoles(deps.db, handover)).filter(
+      ({key, isLost}) => !isLost && !changes.some(({row}) => row.key === key),
+    ),
+    ...changes.flatMap(({row: {key, kind, item}, to}) =>
+      kind.simulate && to ? {key, kind, id: item.id, successorId: to.officialId, isLost: false} : [],
     ),
   ]
   const choices = changes.filter(({row, way}) => row.mayPass && way === 'pass')
-  const work = choices.filter(
-    ({row, to}) => !row.kind.simulate && roles.some((role) => role.successorId === to?.officialId),
-  )
-  if (work.length === 0) return []
-  const findRefused = (tried: HandoverChoice[], assumed: typeof roles) =>
-    runAndRollBack(deps, caller, async (tx) => {
-      const then = {...tx, today: day}
-      if (day > today) await applySuccessorMoves(then, tried)
-      for (const {kind, id, successorId} of assumed)
-        await kind.simulate?.(then, {id, to: await findResponsibilityHolder(tx.db, successorId), day})
-      tx.record({type: 'personnel.succession.proposed', subject: 'Succession', subjectId: from.officialId})
-      return (await transferAll(then, deps, from, tried, day)).refused
-    })
-  const refused = await findRefused(choices, [])
-  if (!work.some((choice) => refused.has(choice))) return []
-  const refusedWithRoles = await findRefused(work, roles)
-  return work.filter((choice) => refused.has(choice) && !refusedWithRoles.has(choice))
+  const selectWorkFor = (awaited: typeof roles) =>
+    choices.filter(
+      ({row, to}) => waitsForRoles(row.kind) && awaited.some((role) => role.successorId === to?.officialId),
+    )
+  if (selectWorkFor(roles).length === 0) return []
+  return runAndRollBack(deps, caller, async (tx) => {
+    const then = {...tx, today: day}
+    tx.record({type: 'personnel.succession.proposed', subject: 'Succession', subjectId: from.officialId})
+    if (day > today) await applySuccessorMoves(then, choices)
+    const ofRoles = choices.filter(({row}) => row.kind.simulate)
+    await transferAll(then, deps, from, ofRoles, day)
+    const missing = await selectMissingRoles(tx.db, roles, day)
+    for (const {kind, id, successorId} of missing)
+      await kind.simulate?.(then, {id, to: await findResponsibilityHolder(tx.db, successorId), day})
+    const work = selectWorkFor(missing)
+    const {refused} = await transferAll(then, deps, from, work, day)
+    return work.filter((choice) => !refused.has(choice))
+  })
 }
 
 /**

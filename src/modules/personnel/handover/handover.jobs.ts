@@ -22,8 +22,10 @@ import {
   type HandoverUser,
   listHandoverUsers,
   listOutdatedTransfersToReview,
-  listPromisedRoles,
+  listUnsettledRoles,
   readHandover,
+  selectMissingRoles,
+  waitsForRoles,
 } from './handover.read.ts'
 import {
   replaceHandoverNotice,
@@ -83,11 +85,26 @@ async function dropOutdated(deps: Deps, system: Caller, handover: Handover): Pro
 
 type DueTransfer = {handover: Handover; row: HandoverRow; entry: ResponsibilityTransferRow; sender: Caller | null}
 
-async function runDueTransfer(deps: Deps, system: Caller, {handover, row, entry, sender}: DueTransfer): Promise<void> {
+/** Lists the roles that the handover gives to the successor of this work, and that are not in force. */
+async function listRolesAwaitedBy(deps: Deps, system: Caller, {handover, row, entry}: DueTransfer) {
+  const isOfSuccessor = ({successorId}: {successorId: string | null}) => successorId === entry.successorId
+  const getsRole = handover.entries.some((each) => isOfSuccessor(each) && handover.kinds.get(each.kind)?.simulate)
+  // The handover is read again, because this run of the job may have passed the role.
+  const current = getsRole && waitsForRoles(row.kind) ? await readHandover(deps, system, entry.officialId) : null
+  const roles = current ? await listUnsettledRoles(deps.db, current) : []
+  return selectMissingRoles(deps.db, roles.filter(isOfSuccessor), handover.today)
+}
+
+async function runDueTransfer(deps: Deps, system: Caller, due: DueTransfer): Promise<void> {
+  const {handover, row, entry, sender} = due
   const {from, today} = handover
   const {successorId: id} = entry
   try {
     if (!sender) throw conflict('succession.problem.powerless')
+    const missing = await listRolesAwaitedBy(deps, system, due)
+    // The job runs again when the successor's role has been confirmed or rejected.
+    if (missing.some(({isLost}) => !isLost)) return
+    if (missing.length > 0) throw conflict('succession.problem.roleLost')
     await withUnchangedSuccession(deps, sender, entry, async (tx) => {
       if (!(await listCurrentResponsibilityIds(tx, deps, from, row, today)).has(row.item.id))
         return setSuccessionState(tx, handover, entry, 'gone')
@@ -104,9 +121,6 @@ async function runDueTransfer(deps: Deps, system: Caller, {handover, row, entry,
     })
   } catch (error) {
     const problem = explainTransferRefusal(error)
-    // The transfer is tried again when the successor's role has been confirmed or refused.
-    const current = sender && !row.kind.simulate ? await readHandover(deps, system, from.officialId) : null
-    if (current && (await listPromisedRoles(deps.db, current)).some(({successorId}) => successorId === id)) return
     await withUnchangedSuccession(deps, system, entry, (tx) =>
       setSuccessionState(tx, handover, entry, 'failed', problem),
     )

@@ -213,21 +213,38 @@ export async function findCallerForScheduledHandover(
   return null
 }
 
-/** Lists the roles that are to pass to a successor, but are not yet confirmed or in force. */
-export async function listPromisedRoles(db: Reader, {from, kinds, rows, done}: Handover) {
-  const promised = rows.flatMap(({key, kind, item, entry, state}) =>
-    kind.simulate && entry?.successorId && (state === 'proposed' || state === 'agreed')
-      ? {key, kind, id: item.id, successorId: entry.successorId}
+/** A role that the handover gives to a successor. `isLost` says that it was rejected, revoked or could not pass. */
+type HandedRole = {key: string; kind: ResponsibilityKind; id: string; successorId: string; isLost: boolean}
+
+/** Lists the roles that are to pass to a successor, or whose transfer has not come into force. */
+export async function listUnsettledRoles(db: Reader, {from, kinds, rows, done}: Handover): Promise<HandedRole[]> {
+  const roles = rows.flatMap(({key, kind, item, entry, state}) =>
+    kind.simulate && entry?.successorId && ['proposed', 'agreed', 'failed'].includes(state)
+      ? {key, kind, id: item.id, successorId: entry.successorId, isLost: state === 'failed'}
       : [],
   )
   for (const {kind: name, itemKey: key, successorId, setback} of done) {
     const kind = kinds.get(name)
-    if (!kind?.simulate || !successorId || setback !== 'waiting') continue
+    if (!kind?.simulate || !successorId || !setback) continue
     for (const {id} of (await kind.back?.of(db, from, translator('th'))) ?? [])
-      if (hashResponsibilityKey(name, id) === key) promised.push({key, kind, id, successorId})
+      if (hashResponsibilityKey(name, id) === key)
+        roles.push({key, kind, id, successorId, isLost: setback !== 'waiting'})
   }
-  return promised
+  return roles
 }
+
+/** Selects the roles that their successors do not have in force on a day. */
+export async function selectMissingRoles(db: Reader, roles: readonly HandedRole[], day: Day): Promise<HandedRole[]> {
+  const missing: HandedRole[] = []
+  for (const role of roles) {
+    const to = await findResponsibilityHolder(db, role.successorId)
+    if (!(await role.kind.isHeldBySuccessor?.(db, {id: role.id, to, day}))) missing.push(role)
+  }
+  return missing
+}
+
+/** Whether a type of work waits for the roles that its successor gets in the same handover. */
+export const waitsForRoles = ({simulate, needsNoRole}: ResponsibilityKind): boolean => !simulate && !needsNoRole
 
 export const canArrangeHandover = ({from}: Handover, {ability}: HandoverUser): boolean =>
   can(ability, 'handOver', 'Official', {id: from.officialId, unitId: from.unitId})

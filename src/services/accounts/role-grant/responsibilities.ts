@@ -1,4 +1,4 @@
-import {can, type Reader, type Translate} from '#core'
+import {can, type Reader, rowById, type Translate} from '#core'
 import {pluckIds} from '#lib'
 import type {Responsibility, ResponsibilityKind} from '#services/handover'
 import {unitNames} from '../official/person.store.ts'
@@ -48,6 +48,12 @@ const role: ResponsibilityKind = {
   },
   pass: handOverGrant,
   simulate: simulateGrantHandover,
+  async isHeldBySuccessor(db, {id, to, day}) {
+    const grant = await rowById(db, 'roleGrant', id)
+    return (await grantsOfAccount(db, {accountId: to?.accountId ?? ''})).some(
+      (other) => grant && hasSameRoleAndScope(other, grant) && grantState(other, day) === 'in-force',
+    )
+  },
   back: {
     of: async (db, {accountId}, t) =>
       toResponsibilities(db, await grantsOfAccount(db, {accountId: accountId ?? ''}), t),

@@ -6,13 +6,14 @@ import {listRoleHolderIds} from '#services/accounts/role-grant/role-grant.store.
 import type {ResponsibilityTransfer} from '#services/handover'
 import {runJobs} from '#services/jobs'
 import {setUpWorkHandoverOffice} from '../../../support/modules/personnel/handover.ts'
+import {insertOfficialFromForm} from '../../../support/modules/personnel/official-form.ts'
 
 const successor = 'มานะ ใจดี'
 
 /** Sets up a departing auditor with the real role, and with work that only an auditor may take over. */
-async function office(t: ExecutionContext) {
+async function office(t: ExecutionContext, {checksRole = true, dated = false} = {}) {
   async function pass({db, today}: Tx, {id, to}: ResponsibilityTransfer) {
-    if (!(await listRoleHolderIds(db, 'auditor', today)).includes(to?.accountId ?? ''))
+    if (checksRole && !(await listRoleHolderIds(db, 'auditor', today)).includes(to?.accountId ?? ''))
       throw invalidField('ownerId', 'form.choiceUnknown')
     await db
       .updateTable('submission')
@@ -20,7 +21,7 @@ async function office(t: ExecutionContext) {
       .where('id', '=', id)
       .execute()
   }
-  const o = await setUpWorkHandoverOffice(t, {role: responsibilities.role, task: {pass}})
+  const o = await setUpWorkHandoverOffice(t, {role: responsibilities.role, task: {pass, dated}})
   await o.as('auditor', o.desk.official.id)
   const heir = await o.as(null, o.heir.id)
   const [admin, governor] = [await o.as('administrator'), await o.as('governor')]
@@ -54,4 +55,28 @@ test('work that waits for a role becomes a failed handover when the role is reje
   await o.send(o.admin)
   await o.decideRole('refusal')
   t.deepEqual([await o.heldBy(o.heir.id), await o.step(o.chief)], [[], 'failed'])
+})
+
+for (const [fromDay, dated, noun] of [
+  ['15/1/2570', false, 'confirmation'],
+  ['1/3/2570', true, 'confirmation'],
+  ['1/3/2570', false, 'refusal'],
+] as const)
+  test(`work whose own form asks for no role waits for the ${noun} of the promised role: ${fromDay}`, async (t) => {
+    const o = await office(t, {checksRole: false, dated})
+    t.is((await o.send(o.chief, {successor, fromDay})).status, 303)
+    t.is((await o.send(o.admin)).status, 303)
+    await o.night('2027-03-02')
+    t.deepEqual([await o.heldBy(o.heir.id), await o.step(o.chief)], [[], 'waiting'])
+    await o.decideRole(noun)
+    const expected = noun === 'refusal' ? [[], 'failed'] : [['task'], undefined]
+    t.deepEqual([await o.heldBy(o.heir.id), await o.step(o.chief)], expected)
+  })
+
+test('work does not wait for a role that the successor holds already', async (t) => {
+  const o = await office(t)
+  const colleague = await insertOfficialFromForm(o.deps, 3, o.desk.treasury, {firstName: 'ปิติ'})
+  await o.as('auditor', colleague.id)
+  t.is((await o.send(o.chief, {successor: 'ปิติ ใจดี', fromDay: '15/1/2570'})).status, 303)
+  t.deepEqual(await o.heldBy(colleague.id), ['task'])
 })
