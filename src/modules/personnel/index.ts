@@ -25,6 +25,7 @@ import {leaveAbilities} from './leave/leave.abilities.ts'
 import {leaveRecordKinds} from './leave/leave.record.ts'
 import {leaveRuleSubject} from './leave/rule-subject.ts'
 import {createLeaveTotalsImportHandler} from './leave/totals.actions.ts'
+import {followUnpaidLeaveSources} from './leave/unpaid.actions.ts'
 import {createComparisonUploadHandler} from './liaison/comparison.actions.ts'
 import {commissionLetters, comparisons, liaisonAbilities} from './liaison/liaison.ts'
 import {hrPlanLivePage, hrReportLivePage, provinceStructurePage} from './live/live.ts'
@@ -304,8 +305,13 @@ export const personnel: Module = {
   calendar: {deadline: defaultDeadlineLabel},
   firstSteps: loadHrSetupChecklist,
   tasks: taskSources,
-  invariants: [...registerInvariants, positionHolders, probationEvaluationOrder],
-  listeners: [
+  invariants: [
+    ...registerInvariants,
+    positionHolders,
+    probationEvaluationOrder,
+   
+  ],
+  listeners: (deps) => [
     {listen: writeBuckets},
     // `alertOnOversightOfficerChanges` identifies oversight officers by their roles. It must therefore run before
     // `endRolesOnOfficialEvents`, which may revoke those roles.
@@ -315,6 +321,7 @@ export const personnel: Module = {
     {hears: ['Order', 'RoleGrant'], listen: scheduleHandoverJob},
     retryHeldOrders,
     followDraftSources,
+    followUnpaidLeaveSources(deps),
   ],
   nav,
 }

@@ -57,7 +57,8 @@ export const registerCopies: Copy[] = [
   {what: 'the printed form of a decided leave, from the file and the balance', stays: 'It is frozen by the decision.'},
   {
     what: 'the first unpaid date of a leave, from the service and earlier leave',
-    stays: 'It is decided with the leave, and calculated again when the leave is corrected.',
+    follows: 'listener',
+    test: 'modules/personnel/leave/exceptions.http.test.ts',
   },
   {what: 'the title of handed-over work, from that work', stays: 'It records what was handed over on that date.'},
   {

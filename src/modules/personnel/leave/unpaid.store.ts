@@ -4,6 +4,7 @@ import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {getPaidLeaveDays, isSickOrPersonalLeave, toLeaveLimitKind} from './balance.ts'
 import {countLeaveDays, firstHalfDayIndex, halfDayIndexToDate, type Leave, lastHalfDayIndex} from './days.ts'
 import {type LeaveLaw, type LeaveLawDeps, loadLeaveLaw} from './law.ts'
+import {activeLeaveStates} from './leave.store.ts'
 import {type LeaveKind, leaveKindsWithPayDecision} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
@@ -64,3 +65,14 @@ export async function loadPaidShareLookup(deps: LeaveLawDeps, db: Reader, offici
     return halves ? 1 - (Number(halves.has(morningOf(day))) + Number(halves.has(morningOf(day) + 1))) / 2 : 1
   }
 }
+
+/** Lists the pending and approved leave whose first unpaid date depends on the length of service or on earlier leave. */
+export const listLeavePaidByService = (db: Reader, officialIds: string[]): Promise<LeaveTable[]> =>
+  readInBatches(officialIds, (batch) =>
+    db
+      .selectFrom('officialLeave')
+      .selectAll()
+      .where('officialId', 'in', batch)
+      .where('kind', 'in', ['ordination', 'maternity'])
+      .where('state', 'in', activeLeaveStates),
+  )

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
+import {postOfficialCorrection} from '../../../support/modules/personnel/official-form.ts'
 
 const form = '/personnel/leave/new'
 
@@ -44,4 +45,19 @@ test('a returning official need not wait six months for vacation after military 
   const {text} = await self.get((await ask('military')).location ?? '')
   t.regex(text, /กลับจากการรับราชการทหาร/)
   t.notRegex(text, /military/)
+})
+
+test('the first unpaid date of ordination leave follows the withdrawal of earlier leave and a corrected entry date', async (t) => {
+  const {deps, self, clerk, id} = await setUpOfficeForLeaveTests(t, {positionSince: '2026-10-01'})
+  const ask = async (from: string, to: string) =>
+    (await self.postJson(form, {kind: 'ordination', from, to, ceremonyOn: from})).location ?? ''
+  const earlier = await ask('2027-04-01', '2027-04-10')
+  await ask('2027-06-01', '2027-06-30')
+  const later = deps.db.selectFrom('officialLeave').select('unpaidFrom').where('fromDay', '=', '2027-06-01')
+  t.deepEqual(await later.execute(), [{unpaidFrom: '2027-06-01'}])
+  t.is((await self.post(`${earlier}/cancellation`, {version: '1', remark: 'เลื่อนพิธี'})).status, 303)
+  t.deepEqual(await later.execute(), [{unpaidFrom: null}])
+  const corrected = await postOfficialCorrection(clerk, id, {enteredOn: '1/10/2569'})
+  t.is(corrected.status, 303, corrected.text.match(/href="#f-[^<]*/g)?.join())
+  t.deepEqual(await later.execute(), [{unpaidFrom: '2027-06-01'}])
 })
