@@ -27,6 +27,7 @@ import {leaveRuleSubject} from './leave/rule-subject.ts'
 import {createLeaveTotalsImportHandler} from './leave/totals.actions.ts'
 import {followUnpaidLeaveSources} from './leave/unpaid.actions.ts'
 import {createComparisonUploadHandler} from './liaison/comparison.actions.ts'
+import {commissionLetterDateOrder} from './liaison/letter.invariants.ts'
 import {commissionLetters, comparisons, liaisonAbilities} from './liaison/liaison.ts'
 import {hrPlanLivePage, hrReportLivePage, provinceStructurePage} from './live/live.ts'
 import {nav} from './nav.ts'
@@ -310,6 +311,7 @@ export const personnel: Module = {
     positionHolders,
     probationEvaluationOrder,
    
+    commissionLetterDateOrder,
   ],
   listeners: (deps) => [
     {listen: writeBuckets},

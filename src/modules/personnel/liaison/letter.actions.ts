@@ -2,7 +2,7 @@ import type {Reader, ReasonOnlyInput, Tx} from '#core'
 import {forbidden, invalid} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {attachUploads, filesOfRecords, removeFile} from '#services/files'
-import {type Day, toIdentifierComparisonKey} from '#thai'
+import {toIdentifierComparisonKey} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
@@ -27,12 +27,7 @@ export const commissionAnswerFields = {
   files,
 }
 
-const problemIf = (is: boolean, field: string, why: string) =>
-  is ? [buildFieldError(field, `commissionLetter.problem.${why}`)] : []
-
-const isAfter = (day?: Day | null, other?: Day | null): boolean => Boolean(day && other && day > other)
-
-type UserContext = Pick<Tx, 'ability' | 'actor' | 'today'> & {db: Reader}
+type UserContext = Pick<Tx, 'ability' | 'actor'> & {db: Reader}
 
 async function provinceOf({db, actor}: UserContext, row: CommissionLetter | null): Promise<string> {
   const [unitId] = listHrManagedUnitIds(actor)
@@ -40,16 +35,13 @@ async function provinceOf({db, actor}: UserContext, row: CommissionLetter | null
   return row?.unitId ?? provinceOfUnit(db, unitId)
 }
 
-/**
- * Validates the dates of a Civil Service Commission letter and checks that it is not a duplicate. `row` is null for a
- * new letter.
- */
+/** Checks that a Civil Service Commission letter is not a duplicate. `row` is null for a new letter. */
 export async function validateCommissionLetter(
   writer: UserContext,
   row: CommissionLetter | null,
   input: Partial<Input<typeof commissionLetterFields>>,
 ) {
-  const {number = '', datedOn, dueOn} = input
+  const {number = '', datedOn} = input
   const others = await commissionLetters
     .all(writer.db, writer.ability)
     .where('unitId', '=', await provinceOf(writer, row))
@@ -58,18 +50,8 @@ export async function validateCommissionLetter(
   const isDuplicate = others.some(
     (it) => it.datedOn === datedOn && toIdentifierComparisonKey(it.number) === toIdentifierComparisonKey(number),
   )
-  return [
-    ...problemIf(isDuplicate, 'number', 'there'),
-    ...problemIf(isAfter(datedOn, writer.today), 'datedOn', 'notYet'),
-    ...problemIf(isAfter(datedOn, row?.answeredOn), 'datedOn', 'afterAnswer'),
-    ...problemIf(isAfter(datedOn, dueOn), 'dueOn', 'beforeLetter'),
-  ]
+  return isDuplicate ? [buildFieldError('number', 'commissionLetter.problem.there')] : []
 }
-
-export const validateCommissionAnswer = ({datedOn}: CommissionLetter, answeredOn: Day | undefined, today: Day) => [
-  ...problemIf(isAfter(answeredOn, today), 'answeredOn', 'notYet'),
-  ...problemIf(isAfter(datedOn, answeredOn), 'answeredOn', 'beforeLetter'),
-]
 
 /**
  * Updates a Civil Service Commission letter, or creates one if `id` is null.

@@ -12,9 +12,9 @@ import {
   commissionLetterFields,
   commissionLetterWithdrawal,
   saveCommissionLetter,
-  validateCommissionAnswer,
   validateCommissionLetter,
 } from './letter.actions.ts'
+import {commissionLetterDateOrder, type LetterDates} from './letter.invariants.ts'
 import {
   commissionLetterPath,
   commissionLetters,
@@ -42,7 +42,9 @@ export function commissionLetterRoutes(router: Routes, deps: Deps): void {
     requireEdit(ctx)
     return row
   }
-  const writerOf = ({state: {caller}}: Ctx) => ({...caller, db: deps.db, today: deps.clock.today()})
+  const writerOf = ({state: {caller}}: Ctx) => ({...caller, db: deps.db})
+  const listDateProblems = (input: LetterDates, row: CommissionLetter | null) =>
+    commissionLetterDateOrder.listProblems(deps.clock.today(), {...row, ...input}, row ?? undefined)
   const step = (name: Step) => ({
     path: `${name === 'new' ? commissionLettersPath : commissionLetterPath(':id')}/${name}`,
     version: (row: CommissionLetter | null) => row?.version,
@@ -59,7 +61,10 @@ export function commissionLetterRoutes(router: Routes, deps: Deps): void {
       load: (ctx: Ctx): Promise<CommissionLetter> | null => (name === 'new' ? requireEdit(ctx) : editable(ctx)),
       fields: commissionLetterFields,
       values: (row) => row,
-      check: (input, row, ctx) => validateCommissionLetter(writerOf(ctx), row, input),
+      check: async (input, row, ctx) => [
+        ...(await validateCommissionLetter(writerOf(ctx), row, input)),
+        ...listDateProblems(input, row),
+      ],
       run: (tx, row, input, {version}) => saveCommissionLetter(tx, row?.id ?? null, {...input, version}),
       redirect: commissionLetterPath,
       ...(name === 'new' && {created: true}),
@@ -73,7 +78,7 @@ export function commissionLetterRoutes(router: Routes, deps: Deps): void {
       answeredOn: answeredOn ?? deps.clock.today(),
       answerer: answerer ?? ctx.state.caller.actor.name,
     }),
-    check: ({answeredOn}, row) => validateCommissionAnswer(row, answeredOn, deps.clock.today()),
+    check: listDateProblems,
     run: (tx, {id}, input, {version}) => answerCommissionLetter(tx, id, {...input, version}),
   })
   form('withdrawal', {
