@@ -1,6 +1,7 @@
 // Committees: their members, meetings, agendas, minutes and resolutions, and their oversight of projects.
 
 import {canSome, type Module} from '#core'
+import {followCitedResolutions} from '#modules/personnel'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {abilities} from './abilities.ts'
 import {agendaItems} from './agenda/agenda-item.store.ts'
@@ -50,7 +51,7 @@ import {schedulePackNumbering} from './pack/pack.listener.ts'
 import {packPageNumberingJobName} from './pack/pack.ts'
 import {panels} from './panels.ts'
 import {questionDateOrder} from './question/question.invariants.ts'
-import {listResolutionsForOrder, updateDraftOrderCitations} from './register/citation.ts'
+import {citeResolutions, listResolutionsForOrder} from './register/citation.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutionDateOrder} from './resolution/resolution.invariants.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
@@ -131,6 +132,7 @@ export const committee: Module = {
   },
   ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject, ...calendarDuties],
   resolutionsForOrder: listResolutionsForOrder,
+  citeResolutions,
   panels,
   firstSteps,
   tasks: taskSources,
@@ -152,7 +154,10 @@ export const committee: Module = {
     createPartyListener(deps),
     recusalListener,
     createDraftLetterListener(deps),
-    {hears: ['Committee', meetingSubject, agendaItemSubject, resolutionSubject], listen: updateDraftOrderCitations},
+    {
+      hears: ['Committee', meetingSubject, agendaItemSubject, resolutionSubject],
+      listen: (tx) => followCitedResolutions(tx, deps),
+    },
     {hears: ['Order'], listen: handleOrderSecrecyEvents},
   ],
   dispatches: {

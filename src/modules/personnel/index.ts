@@ -42,9 +42,10 @@ import {alertOnOversightOfficerChanges} from './official/overseer.actions.ts'
 import {writeBuckets} from './official/search/index.ts'
 import {createOrderAnnexImportHandler} from './order/annex/annex.actions.ts'
 import {orderAgendaProposalKind} from './order/draft/draft.offer.ts'
-import {followDraftSources} from './order/draft/draft.sources.ts'
+import {followCitationOfReturnedOrder, followDraftSources} from './order/draft/draft.sources.ts'
 import {applyOrders} from './order/effect/effect.actions.ts'
 import {retryHeldOrders} from './order/effect/effect.hold.actions.ts'
+import {orderUndoneOnce} from './order/order.invariants.ts'
 import {orderAbilities, orderRecords} from './order/order.record.ts'
 import {applyOrdersJob} from './order/order.ts'
 import {appointmentRuleSubject, resignationRuleSubject} from './order/rule-subject/rule-subject.ts'
@@ -310,7 +311,7 @@ export const personnel: Module = {
     ...registerInvariants,
     positionHolders,
     probationEvaluationOrder,
-   
+    orderUndoneOnce,
     commissionLetterDateOrder,
   ],
   listeners: (deps) => [
@@ -323,6 +324,7 @@ export const personnel: Module = {
     {hears: ['Order', 'RoleGrant'], listen: scheduleHandoverJob},
     retryHeldOrders,
     followDraftSources,
+    followCitationOfReturnedOrder(deps),
     followUnpaidLeaveSources(deps),
   ],
   nav,

@@ -34,6 +34,10 @@ export const ordersCopies: Copy[] = [
     stays: 'They are frozen for the signer. A later change of the file makes the request outdated.',
   },
   {
+    what: 'the citation in a submitted order, from the resolution and its meeting',
+    stays: 'It is frozen for the signer. A later change of the resolution makes the request outdated.',
+  },
+  {
     what: 'the heading and entries of a correcting order, from the original',
     stays: 'They are starting values for the correction, which replaces the whole original.',
   },

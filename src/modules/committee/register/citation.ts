@@ -1,11 +1,6 @@
 // How a personnel order cites a resolution, and HR's tasks for the resolutions that need an order.
-import type {Tx} from '#core'
-import {
-  followCitedResolutions,
-  ordersPath,
-  type ResolutionForOrder,
-  type ResolutionsForOrderFilter,
-} from '#modules/personnel'
+import type {Reader} from '#core'
+import {ordersPath, type ResolutionForOrder, type ResolutionsForOrderFilter} from '#modules/personnel'
 import type {Task, TaskLoader} from '#services/tasks'
 import {formatDay} from '#thai'
 import {withQuery} from '#web'
@@ -29,12 +24,8 @@ export const maxCitationChoices = 20
 export const formatCitation = ({committeeName, number, year, resolvedOn}: CitableResolution): string =>
   `มติ${prependSpaceIfAbbreviated(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
 
-/** Keeps the citations in draft orders equal to their resolutions. */
-export const updateDraftOrderCitations = (tx: Tx): Promise<void> =>
-  followCitedResolutions(
-    tx,
-    async (ids) => new Map((await listPassedResolutions(tx.db, ids)).map((row) => [row.id, formatCitation(row)])),
-  )
+export const citeResolutions = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
+  new Map((await listPassedResolutions(db, ids)).map((row) => [row.id, formatCitation(row)]))
 
 /** Says what a resolution is about. The text of a secret resolution is left out. */
 export const describeResolution = ({secrecy, title, text}: CitableResolution): string =>

@@ -225,6 +225,18 @@ export const formatOrderNumber = (order: {number: string | null; numberYear: num
 /** The problems of one entry that prevent its order from being issued or applied. */
 export type OrderLineProblems = {lineId: string; place: number; officialId: string; problems: Message[]}
 
+/** Wraps the problems that concern an order as a whole. They have no entry and no official. */
+export const toWholeOrderProblems = (problems: Message[]): OrderLineProblems[] =>
+  problems.length > 0 ? [{lineId: '', place: 0, officialId: '', problems}] : []
+
+/** Says a problem with the number of its entry and the official's name, or by itself if there is no name to show. */
+export const describeOrderProblem = (problem: Message, place: number, name: string | undefined): Message =>
+  name ? {key: 'order.problemAtLine', values: {...problem.values, place, name, problem: problem.key}} : problem
+
+/** Whether an order is submitted or approved, but not issued yet. */
+export const isOrderOutForSignature = ({state}: {state: OrderState}): boolean =>
+  state === 'proposed' || state === 'approved'
+
 /** Whether a problem says that a position is not free. It holds a signed order's effect, and never prevents its entry. */
 export const isPositionConflict = ({key}: Message): boolean =>
-  /^order\.problem\.post(Held|Given|Refilled|Frozen|Abolished)$/.test(key)
+  /^order\.problem\.post(Held|Given|Refilled(By|ByOrder)?|Frozen|Abolished)$/.test(key)

@@ -1,11 +1,13 @@
 // Reads what the issued orders will write into the personnel files, for the views of a future date. Secret and held
 // orders are left out, and so are those that another issued order undoes.
-import {sql} from 'kysely'
+import {CompiledQuery, sql} from 'kysely'
 import {cached, type Reader, readInBatches} from '#core'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {OfficialHistoryRows} from '../official/official-file.store.ts'
 import type {OfficialValues} from '../official/official-row.ts'
 import {type OfficialStatus, toStoredOfficialStatus} from '../official/official-status.ts'
+import type {OfficialHistoryRow} from '../tables.ts'
 import {pickValuesSetByOrderLine} from './line-values.ts'
 import {
   historiesChangedByOrderAction,
@@ -18,6 +20,21 @@ import {
 const isExpected = `head.state = 'in-force' and head.secret = 0 and head.held_up is null and not exists (select 1
   from personnel_order undoing where undoing.corrects_order_id = head.id and undoing.state = 'in-force'
   and undoing.held_up is null)`
+
+/**
+ * The SQL that lists the IDs of the history rows which the expected cancellations undo by the date `?`. It leaves out
+ * the cancellations that do more than that: of a correction, whose original applies again, and of an arrival.
+ */
+const cancelledRowIds = `select case ids.n when 1 then line.id else line.back_id end as id from personnel_order head
+  join personnel_order undone on undone.id = head.corrects_order_id
+  join personnel_order_line line on line.order_id = undone.id cross join (select 1 as n union select 2) ids
+  where head.kind = 'cancel' and ${isExpected} and undone.kind not in ('correct', 'instate', 'move-in')
+  and head.effective_on <= ?`
+
+async function loadCancelledRowIds(db: Reader, day: Day): Promise<Set<unknown>> {
+  const {rows} = await db.executeQuery<{id: string}>(CompiledQuery.raw(cancelledRowIds, [day]))
+  return new Set(pluckIds(rows))
+}
 
 const hasOrdersExpectedBy = cached(
   async (db: Reader, day: Day): Promise<boolean> =>
@@ -48,6 +65,7 @@ const lineConditions = {
  * Each column has its own join, because an order sets only some of them.
  */
 const buildOrdersOverlay = (asOf: Day) => ({
+  cancelledRowIds: {text: cancelledRowIds, values: [asOf]},
   joins: {
     text: Object.entries(lineConditions)
       .map(
@@ -95,6 +113,24 @@ type DatedValues = Map<string, Record<string, string | number | null>>
 
 /** Adds the expected orders to the salaries and to the dates of the postings that were loaded for a day. */
 export async function applyExpectedOrders(db: Reader, day: Day, salaries: DatedValues, postings: DatedValues) {
+  const cancelled = await loadCancelledRowIds(db, day)
+  for (const [table, rows] of [
+    ['officialSalary', salaries],
+    ['officialPosting', postings],
+  ] as const)
+    for (const [officialId, {id, lineId}] of rows) {
+      if (!cancelled.has(lineId ?? id)) continue
+      const history = await db
+        .selectFrom(table)
+        .selectAll()
+        .where('officialId', '=', officialId)
+        .where('supersededAt', 'is', null)
+        .orderBy('validFrom')
+        .orderBy('id')
+        .execute()
+      const earlier = history.findLast((row) => (row.validFrom ?? '') <= day && !cancelled.has(row.lineId ?? row.id))
+      rows.set(officialId, {...earlier})
+    }
   for (const line of await listExpectedLines(db, [...postings.keys()], day)) {
     const values = pickValuesSetByOrderLine(line, line.effectiveOn)
     const overlay = (rows: DatedValues, name: keyof OfficialValues) => {
@@ -107,7 +143,7 @@ export async function applyExpectedOrders(db: Reader, day: Day, salaries: DatedV
   }
 }
 
-/** Returns an official's history rows, newest first, with those that the expected orders will add by a day. */
+/** Returns an official's history rows, newest first, as the expected orders will leave them on a day. */
 export async function withExpectedHistoryRows(
   db: Reader,
   officialId: string,
@@ -115,7 +151,13 @@ export async function withExpectedHistoryRows(
   day: Day,
   now: string,
 ) {
-  const rows = {posting: [...stored.posting], salary: [...stored.salary], status: [...stored.status]}
+  const cancelled = await loadCancelledRowIds(db, day)
+  const stays = ({id, lineId}: OfficialHistoryRow) => !cancelled.has(lineId ?? id)
+  const rows = {
+    posting: stored.posting.filter(stays),
+    salary: stored.salary.filter(stays),
+    status: stored.status.filter(stays),
+  }
   for (const line of await listExpectedLines(db, [officialId], day)) {
     const {id, effectiveOn: validFrom} = line
     const {status, salary, ...posting} = pickValuesSetByOrderLine(line, validFrom)

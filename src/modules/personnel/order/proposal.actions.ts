@@ -16,8 +16,10 @@ import {
 } from '#services/approvals'
 import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {issueRegisterNumber, orderRegisterCode} from '#services/registers'
-import {isSameName} from '#thai'
+import {fullName, isSameName} from '#thai'
 import {isApprovedByDelegate} from './acting/acting.actions.ts'
+import {listCitationChanges} from './draft/draft.resolutions.ts'
+import {followCitedResolutions} from './draft/draft.sources.ts'
 import {validateOrderBeforeIssue} from './effect/effect.ts'
 import {listOrdersInBatch, listOrdersSharingApproval} from './folder.store.ts'
 import {isSalaryAmendment, loadSalaryRoundHooks, parseSalaryIncreaseTerms} from './increase/increase.ts'
@@ -29,10 +31,18 @@ import {
   findRequestApprovalDate,
   listOrderLines,
   loadApproverSignature,
+  officialsByIds,
   orderById,
   orders,
 } from './order.store.ts'
-import {grantsMandate, orderApprovalKindName, orderPath, undoesAnotherOrder} from './order.ts'
+import {
+  describeOrderProblem,
+  grantsMandate,
+  isOrderOutForSignature,
+  orderApprovalKindName,
+  orderPath,
+  undoesAnotherOrder,
+} from './order.ts'
 import {orderDocumentTemplate} from './paper/paper.page.ts'
 import {assertNotSelfApproved, recordOrderSignature} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
@@ -145,14 +155,12 @@ export async function findOrderReopeningProblem(db: Reader, id: string): Promise
   return isOpen ? null : 'order.problem.pastReopening'
 }
 
-const isWaiting = ({state}: OrderTable) => state === 'proposed' || state === 'approved'
-
 /**
  * Finds the approval request of a personnel order that awaits approval or numbering. Returns undefined for any other
  * order.
  */
 export const findPendingOrderRequest = async (db: Reader, order: OrderTable) =>
-  isWaiting(order) ? (await listRecordDecisions(db, 'Order', order.folderId ?? order.id))[0] : undefined
+  isOrderOutForSignature(order) ? (await listRecordDecisions(db, 'Order', order.folderId ?? order.id))[0] : undefined
 
 /**
  * Lists the reasons why a submitted order no longer matches the current records. A manually drafted order passed
@@ -165,12 +173,20 @@ export async function listOutdatedOrderReasons(deps: Deps, db: Reader, id: strin
     return (await loadSalaryRoundHooks(deps)).outdated(
       deps,
       db,
-      (await listOrdersSharingApproval(db, order)).filter(isWaiting),
+      (await listOrdersSharingApproval(db, order)).filter(isOrderOutForSignature),
     )
-  const t = translator('th')
-  return (await validateOrderBeforeIssue(db, order)).flatMap(({place, problems}) =>
-    problems.map(({key, values}) => ({key: 'order.atLine', values: {place, name: '', problem: t(key, values)}})),
-  )
+  const found = await validateOrderBeforeIssue(db, order)
+  const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
+  // An earlier release let an open order undo a secret one, whose people the readers of this request may not see.
+  const namedIds = original?.secret === 1 && order.secret === 0 ? [] : found.map(({officialId}) => officialId)
+  const people = await officialsByIds(db, namedIds)
+  return [
+    ...found.flatMap(({place, officialId, problems}) => {
+      const row = people.get(officialId)
+      return problems.map((problem) => describeOrderProblem(problem, place, row && fullName(row)))
+    }),
+    ...(await listCitationChanges(deps, db, order)),
+  ]
 }
 
 /**
@@ -221,12 +237,13 @@ export async function refreshOutdatedOrder(tx: Tx, deps: Deps, id: string): Prom
  */
 export async function resubmitOrder(tx: Tx, deps: Deps, id: string, route: ApprovalSubmissionInput): Promise<string> {
   const drafts: OrderTable[] = []
-  for (const order of (await lockFolder(tx, id)).filter(isWaiting)) {
+  for (const order of (await lockFolder(tx, id)).filter(isOrderOutForSignature)) {
     await orders.change(tx, order, {state: 'draft'}, 'recalled', {after: {day: tx.today}})
     drafts.push({...order, state: 'draft'})
   }
   const [first] = drafts
   if (!first) throw conflict('order.problem.pastReopening')
+  await followCitedResolutions(tx, deps)
   const {orderIds, href} = first.salaryRoundId
     ? await (await loadSalaryRoundHooks(deps)).redraft(tx, deps, drafts)
     : {orderIds: [id], href: (await validateOrderBeforeIssue(tx.db, first)).length > 0 ? orderPath(id) : null}

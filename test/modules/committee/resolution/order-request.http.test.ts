@@ -81,3 +81,20 @@ test('a draft order follows a correction of the name of the committee whose reso
   await postAcceptedForm(t, secretary, action, {...prefilledValues(form), name: 'คณะกรรมการบุคคล', reason: 'พิมพ์ผิด'})
   t.regex((await hr.get(`${order}/print`)).text, /ตามมติคณะกรรมการบุคคล ในการประชุม/)
 })
+
+test('a submitted order is outdated when its cited resolution changes, and follows it when HR updates the order', async (t) => {
+  const {deps, secretary, hr, resolutionId, ask, typed} = await setUpApprovedPromotion(t)
+  await ask()
+  const order = await postAcceptedForm(t, hr, '/personnel/orders', {...typed, resolutionId})
+  await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor'})
+  const differences = async () => (await hr.getJson(order)).json().differences
+  t.is(await differences(), null)
+  const {id} = await deps.db.selectFrom('committee').select('id').executeTakeFirstOrThrow()
+  const {action, form} = (await secretary.getJson(`/committees/${id}/change`)).json()
+  await postAcceptedForm(t, secretary, action, {...prefilledValues(form), name: 'คณะกรรมการบุคคล', reason: 'พิมพ์ผิด'})
+  t.regex((await differences()).items.join(), /มติคณะกรรมการบุคคล/)
+  t.notRegex((await hr.get(`${order}/print`)).text, /ตามมติคณะกรรมการบุคคล/)
+  await postAcceptedForm(t, hr, `${order}/update`, {version: '2'})
+  t.is(await differences(), null)
+  t.regex((await hr.get(`${order}/print`)).text, /ตามมติคณะกรรมการบุคคล ในการประชุม/)
+})

@@ -3,7 +3,10 @@ import {fixedDateClock, newId} from '#lib'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
+import {runJobs} from '#services/jobs'
+import {readPrefilledFields} from '../../../support/modules/integrity/docket-corrections.ts'
 import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
+import {postOfficialCorrection} from '../../../support/modules/personnel/official-form.ts'
 import {positionInput} from '../../../support/modules/personnel/positions.ts'
 import {
   appealRulingInput,
@@ -12,6 +15,7 @@ import {
   salaryReductionInput,
   setUpDisciplinaryDecisionOffice,
 } from '../../../support/services/disciplinary-decisions.ts'
+import {signedScanUpload} from '../../../support/services/moving-in/case.ts'
 
 const atWork = 'ปฏิบัติราชการ'
 const left = 'พ้นจากราชการ'
@@ -169,6 +173,34 @@ test('an official whose position has since been filled is reinstated in another 
   t.deepEqual(listInvalidFields(await send('penalty-cancelled', {positionNumber: '71'})), ['positionNumber'])
   await take('penalty-cancelled', {positionNumber: '72'})
   t.like(await file(who), {status: atWork, positionNumber: '72', positionId: vacant})
+})
+
+test('a signed reinstatement in a filled position is recorded and held until the position is free', async (t) => {
+  const office = await setUpDisciplinaryDecisionOffice(t)
+  const {deps, head, officer, serious, colleague, bySystem, treasury, file} = office
+  await bySystem((tx) => createPosition(tx, {...positionInput(treasury, {number: '71'}), since: null}))
+  const who = await colleague('เดิม ครองอยู่', [], {positionNumber: '71'})
+  const {take, id} = await serious('ไล่ออก', who)
+  await take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
+  const holder = await colleague('ใหม่ มาแทน', [], {positionNumber: '71', positionSince: '2027-01-15'})
+  await take('appeal-decided', {...appealRulingInput, by: 'court', outcome: 'quashed'})
+  const path = `${newStepPath(id, 'penalty-cancelled')}?paper=1`
+  const signed = {onDay: '15/1/2570', letter: '2001/2570', signer: office.governor.name, positionNumber: '71'}
+  const fields = {...(await readPrefilledFields(officer, path)), ...signed}
+  const recorded = await officer.upload(path, fields, {...signedScanUpload, field: 'scans'})
+  t.is(recorded.status, 303, recorded.text.match(/href="#f-[^<]*/g)?.join())
+  await runJobs(deps)
+  t.like(await file(who), {status: left})
+  const order = await deps.db
+    .selectFrom('personnelOrder')
+    .select('id')
+    .where('state', '=', 'in-force')
+    .executeTakeFirstOrThrow()
+  t.regex((await head.getJson(`/personnel/orders/${order.id}`)).json().notice.items[0].text, /ตำแหน่งเลขที่ 71/)
+  const moved = {positionNumber: '72', postingManner: 'correction'}
+  t.is((await postOfficialCorrection(head, holder.officialId, moved)).status, 303)
+  await runJobs(deps)
+  t.like(await file(who), {status: atWork, positionNumber: '71'})
 })
 
 test('a quashed dismissal leaves no gap in the official’s service', async (t) => {

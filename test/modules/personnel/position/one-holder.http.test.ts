@@ -6,7 +6,8 @@ import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {type JobRun, runJobs} from '#services/jobs'
 import {consoleCaller} from '../../../support/console.ts'
-import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
+import {downloadWorkbookAsCsv} from '../../../support/modules/integrity/traces.ts'
+import {recordedOrderInput, setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
 import {
   type Fields,
   insertOfficialFromForm,
@@ -71,7 +72,7 @@ test('the cancellation of a transfer is not submitted while somebody else holds 
   const cancellation = await draft(cancel(out))
   const refused = await propose(cancellation)
   t.is(refused.status, 422)
-  t.regex(refused.text, /กลับไปครองตำแหน่งเลขที่ 1001/)
+  t.regex(refused.text, /กลับไปครองตำแหน่งเลขที่ 1001 .*มานี.*คำสั่งที่ 2\/2570/)
   await record(cancel(into))
   t.deepEqual(await numbers(), ['1124', '1002', '1003'])
   t.is((await propose(cancellation)).status, 303)
@@ -211,4 +212,69 @@ test('a second holder whom the preview of an import cannot foresee becomes a tas
   const rows = [10, 2].map((number) => personnelWorkbookRow(number, {positionNumber: '1002'}))
   await importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook(rows))
   t.regex(await findTodayTaskLinkingTo(hr, `/personnel/positions/${posts['1002']}`), /มากกว่าหนึ่งคน/)
+})
+
+test('the obstacle to a cancellation names neither a secret order nor the person whom it will appoint', async (t) => {
+  const {first, second, record, draft, move, cancel, night, notice} = await setUp(t)
+  const out = await record(...move(first, '1124', '10/1/2570'))
+  const [heading, line] = move(second, '1001', '1/2/2570')
+  await record({...heading, secret: 'yes'}, line)
+  const cancellation = await draft(cancel(out))
+  t.regex(await notice(cancellation), /1001/)
+  t.notRegex(await notice(cancellation), /มานี|2\/2570/)
+  await night('2027-02-01')
+  t.regex(await notice(cancellation), /มานี/)
+  t.notRegex(await notice(cancellation), /2\/2570/)
+})
+
+test('an outdated request says in the reader’s language whose position is taken', async (t) => {
+  const {hr, first, second, record, draft, move, propose} = await setUp(t)
+  const {location} = await propose(await draft(...move(first, '1124', '1/2/2570')))
+  await record(...move(second, '1124', '10/1/2570'))
+  const {differences} = (await hr.getJson(`${location?.split('?')[0]}?lang=en`)).json()
+  t.regex(differences.items[0], /^Entry 1, นายสมชาย ใจดี: Position 1124 will still be occupied/)
+})
+
+for (const kind of ['cancel', 'correct'])
+  test(`an order that a signed paper has cancelled is not undone again by an older draft: ${kind}`, async (t) => {
+    const {first, record, draft, move, cancel, propose, page, notice} = await setUp(t)
+    const original = await record(...move(first, '1124', '10/1/2570'))
+    const undoing = {...cancel(original), kind, copyOriginal: 'yes'}
+    const [submitted, waiting] = [await draft(undoing), await draft(undoing)]
+    const request = await propose(submitted)
+    t.is(request.status, 303)
+    t.regex((await propose(waiting)).text, /มีคำสั่งอื่นที่เสนอแล้ว/)
+    await record(cancel(original))
+    const refused = await propose(waiting)
+    t.is(refused.status, 422)
+    for (const text of [refused.text, await notice(waiting), (await page(request.location ?? '')).differences.items[0]])
+      t.regex(text, /มีคำสั่งอื่นแก้ไขหรือยกเลิกคำสั่งเดิมแล้ว/)
+  })
+
+test('a second paper that cancels the same order is not put in force', async (t) => {
+  const {hr, first, record, move, cancel, enforce} = await setUp(t)
+  const original = await record(...move(first, '1124', '10/1/2570'))
+  const paper = {...recordedOrderInput, ...cancel(original)}
+  const second = (await hr.post('/personnel/orders/recorded', paper)).location?.split('?')[0] ?? ''
+  await record(cancel(original))
+  t.is(await enforce(second), 422)
+})
+
+test('the staff list, its export and the file for a future date follow an issued cancellation of an applied order', async (t) => {
+  const {hr, first, second, record, move, cancel, page} = await setUp(t)
+  for (const order of [
+    await record(...move(first, '1124', '10/1/2570')),
+    await record({kind: 'salary', effectiveOn: '11/1/2570'}, {officialId: first, toSalary: '26,660'}),
+    await record({kind: 'resign', effectiveOn: '10/1/2570'}, {officialId: second}),
+  ])
+    await record({...cancel(order), effectiveOn: '1/2/2570'})
+  async function read(day: string) {
+    const {items} = await page(`/personnel/officials?asOf=${day}`)
+    const file = await page(`/personnel/officials/${first}?asOf=${day}`)
+    const {text} = await downloadWorkbookAsCsv(hr, `/personnel/officials/export.xlsx?asOf=${day}`)
+    const numbers = items.map(({positionNumber}: {positionNumber: string}) => positionNumber).sort()
+    return [numbers, JSON.stringify(file).includes('26,660'), text.includes('26660')]
+  }
+  t.deepEqual(await read('2027-01-31'), [['1003', '1124'], true, true])
+  t.deepEqual(await read('2027-02-01'), [['1001', '1002', '1003'], false, false])
 })

@@ -268,7 +268,12 @@ export type PastOfficialListQuery = OfficialListQuery & {
 }
 
 /** The SQL by which unapplied orders replace the stored values. `status` yields null if no order changes the status. */
-type OrdersOverlay = {joins: SqlFragment; columns: Partial<Record<keyof OfficialListRow, string>>; status: string}
+type OrdersOverlay = {
+  cancelledRowIds: SqlFragment
+  joins: SqlFragment
+  columns: Partial<Record<keyof OfficialListRow, string>>
+  status: string
+}
 
 const pastColumns = {
   ...officialListColumns,
@@ -299,15 +304,20 @@ export function buildPastOfficialsView(
     end === null
       ? 'dated.superseded_at is null'
       : 'dated.recorded_at < ? and (dated.superseded_at is null or dated.superseded_at >= ?)'
-  const values = end === null ? [asOf] : [end, end, asOf]
+  const ordered = (end === null && orders) || null
+  const values = end === null ? [asOf, ...(ordered?.cancelledRowIds.values ?? [])] : [end, end, asOf]
+  const notCancelled = (name: string) =>
+    ordered
+      ? `and ${name === 'status' ? 'dated.id' : 'coalesce(dated.line_id, dated.id)'} not in (${ordered.cancelledRowIds.text})`
+      : ''
   // Join each official to their latest posting or status row that had started by `asOf` and was recorded by `knownOn`.
   // The subquery uses the index on official and date.
   const joined = (name: string) => ` left join official_${name} ${name} on ${name}.id = (select dated.id
     from official_${name} dated where dated.official_id = official.id and ${known}
-    and (dated.valid_from is null or dated.valid_from <= ?) order by dated.valid_from desc, dated.id desc limit 1)`
+    and (dated.valid_from is null or dated.valid_from <= ?) ${notCancelled(name)}
+    order by dated.valid_from desc, dated.id desc limit 1)`
   const there = end === null ? 'official.entered_on <= ?' : 'official.entered_on <= ? and official.created_at < ?'
   const units = within ? `(${within.map(() => '?').join(', ')})` : ''
-  const ordered = (end === null && orders) || null
   const status = ordered ? `coalesce(${ordered.status}, ${pastColumns.status})` : pastColumns.status
   const columns = {...pastColumns, ...ordered?.columns, status}
   // First use an index to narrow the search to officials who were ever posted or ordered to these units.

@@ -4,12 +4,13 @@ import type {Reader, Tx} from '#core'
 import {type Message, readJson} from '#lib'
 import {listDecisionSteps} from '#services/approvals'
 import {createMandateByOrder, endMandatesByOrder, listMandatesInPeriod} from '#services/mandates'
+import type {Day} from '#thai'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {recordOversightAlertForOfficial} from '../../official/overseer.actions.ts'
 import {allUnits} from '../../unit/unit.store.ts'
 import {findOrderRestoredBy} from '../effect/effect.replaced.store.ts'
 import {listOrderLines, officialsByIds} from '../order.store.ts'
-import {formatOrderNumber, undoesAnotherOrder} from '../order.ts'
+import {formatOrderNumber, grantsMandate, undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {calculateMandateEndDate, parseGrantedAuthority, toMandateKind, validateMandateOverlap} from './acting.ts'
 
@@ -91,12 +92,31 @@ export async function createOrderMandates(tx: Tx, order: OrderTable): Promise<vo
   await createMandatesForOrderLines(tx, order, await listOrderLines(tx.db, order.id))
   const restored = await findOrderRestoredBy(tx.db, order)
   if (!restored) return
-  const effectiveOn = restored.effectiveOn > endsOn ? restored.effectiveOn : endsOn
-  const running = (await listOrderLines(tx.db, restored.id)).filter(({untilOn}) => !untilOn || untilOn >= effectiveOn)
+  const {effectiveOn, running} = await loadRestoredPeriod(tx.db, restored, endsOn)
   await endMandatesByOrder(tx, restored.id, effectiveOn)
   // Whether a second person must confirm the mandates depends on how the cancellation was approved.
   const {origin, decisionId} = order
   await createMandatesForOrderLines(tx, {...restored, effectiveOn, origin, decisionId}, running)
+}
+
+/** Finds the date from which an order applies again, and its entries that have not ended by then. */
+async function loadRestoredPeriod(db: Reader, restored: OrderTable, cancelledOn: Day) {
+  const effectiveOn = restored.effectiveOn > cancelledOn ? restored.effectiveOn : cancelledOn
+  const running = (await listOrderLines(db, restored.id)).filter(({untilOn}) => !untilOn || untilOn >= effectiveOn)
+  return {effectiveOn, running}
+}
+
+/** Checks for overlaps the mandates that will be granted again when this cancellation of a correction is issued. */
+export async function validateRestoredMandates(db: Reader, order: OrderTable): Promise<Message[]> {
+  const restored = order.issued === 0 ? await findOrderRestoredBy(db, order) : undefined
+  if (!restored || !grantsMandate(restored.kind)) return []
+  const {effectiveOn, running} = await loadRestoredPeriod(db, restored, order.effectiveOn)
+  const people = await officialsByIds(
+    db,
+    running.map(({officialId}) => officialId),
+  )
+  const replacing = {...restored, effectiveOn, correctsOrderId: order.correctsOrderId}
+  return [...(await validateActingOrderLines(db, replacing, running, people)).values()].flat()
 }
 
 /** Builds the order number and date that a mandate stores as its legal basis. */

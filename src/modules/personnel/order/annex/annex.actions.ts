@@ -25,7 +25,7 @@ import {
 } from '../../workbook/position-vocabulary.ts'
 import type {ImportUnit} from '../../workbook/unit-lookup.ts'
 import {buildUnitColumnAllowedValues} from '../../workbook/unit-vocabulary.ts'
-import {validateOrderLines} from '../effect/effect.ts'
+import {omitProblemsThatOnlyHold, validateOrderLines} from '../effect/effect.ts'
 import {
   buildOrderLineRows,
   lastOrderLineNumber,
@@ -233,7 +233,7 @@ export async function validateAnnexRows(
   const isPresent = ({line}: {line: OrderLineTable}) => hasSameContent(line, inDraft.get(line.officialId))
   const fitting = wanted.filter((each) => each.problems.length === 0).map(({line}) => line)
   const all = [...new Map([...lines, ...fitting].map((line) => [line.id, line])).values()]
-  const found = await validateOrderLines(db, order, all, officials)
+  const found = omitProblemsThatOnlyHold(order, await validateOrderLines(db, order, all, officials))
   const problemsByLine = new Map(found.map((each) => [each.lineId, each.problems.map(orderMessageToAnnexProblem)]))
   const warnings = new Map((await listOrderLineWarnings(db, order, all)).map((each) => [each.id, each]))
   for (const each of wanted) {

@@ -19,7 +19,7 @@ import {applyOrderLines, buildOrderAppliedEvent} from '../effect/effect.actions.
 import {findOrderLinesWithLaterChanges, revertOrderLines} from '../effect/effect.undo.actions.ts'
 import {listOrderLines, orderLines, orders} from '../order.store.ts'
 import {formatOrderNumber, listHistoriesChangedByOrderLine} from '../order.ts'
-import {prepareDisciplinaryOrder, restorePenaltyEntry} from './discipline.store.ts'
+import {hasHeldDisciplinaryOrder, prepareDisciplinaryOrder, restorePenaltyEntry} from './discipline.store.ts'
 import type {DisciplinaryOrderInput} from './discipline.ts'
 
 const kind = 'penalty'
@@ -56,13 +56,15 @@ type SignedDisciplinaryOrder = DisciplinaryOrderInput & {
 
 /**
  * Records a signed disciplinary order as issued, secret and applied, under its paper number or the province's next
- * number. The caller must check permissions.
+ * number. A reinstatement from paper is held while its position is not free. The caller must check permissions.
  * @throws Refusal `conflict` if the order cannot be applied
  */
 export async function recordDisciplinaryOrder(tx: Tx, deps: Pick<Deps, 'modules'>, input: SignedDisciplinaryOrder) {
   const {provinceId, subject, cites, orderedOn, cancels = null, note} = input
   const people = await lockOfficials(tx.db, [input.officialId])
-  const {row, line, plan} = await prepareDisciplinaryOrder(tx.db, input)
+  const {row, line, plan, needsPosition} = await prepareDisciplinaryOrder(tx.db, input)
+  // The plan reads the personnel file, which does not show a held order yet.
+  if (await hasHeldDisciplinaryOrder(tx.db, row.id)) throw conflict('order.problem.reinstatementHeld')
   if (plan.problems[0]) throw new Refusal('conflict', plan.problems[0].message)
   const id = line.orderId
   const {effectiveOn} = plan
@@ -72,15 +74,21 @@ export async function recordDisciplinaryOrder(tx: Tx, deps: Pick<Deps, 'modules'
     ? {number: typed.number, year: typed.year ?? registerYear(orderedOn)}
     : await issueRegisterNumber(tx, deps, {provinceId, code: orderRegisterCode}, {manner: 'next'}, holder)
   const issuer = (await loadUnitLetterheads(tx.db, [provinceId])).get(provinceId) ?? ''
-  const head = {kind: input.kind, origin: 'own', orderedBy: 'governor', state: 'applied', secret: 1, issued: 1} as const
+  const state = needsPosition ? 'in-force' : 'applied'
+  const appliedAt = needsPosition ? null : tx.now
+  const heldBy = {key: 'order.problem.postHeld', values: {number: plan.positionNumber ?? ''}}
+  const heldUp = needsPosition
+    ? JSON.stringify([{lineId: line.id, place: 1, officialId: row.id, problems: [heldBy]}])
+    : null
+  const head = {kind: input.kind, origin: 'own', orderedBy: 'governor', state, secret: 1, issued: 1} as const
   const paper = {issuer, subject, cites, orderedOn, effectiveOn, number: String(taken.number), numberYear: taken.year}
   const signed = toSignerColumns(input.signature)
-  const more = {unitId: provinceId, correctsOrderId: cancels, appliedAt: tx.now, recordedBy: tx.actor.accountId}
+  const more = {unitId: provinceId, correctsOrderId: cancels, appliedAt, heldUp, recordedBy: tx.actor.accountId}
   const {payload} = await orders.insert(tx, {...head, ...paper, ...signed, ...more}, id)
   const order = await orders.locked(tx, id, null)
   orders.tell(tx, order, 'issued', payload)
-  await orderLines.add(tx, {...line, appliedAt: tx.now}, 'line-added', {unitId: provinceId}, line.id)
-  if (listHistoriesChangedByOrderLine(line).length > 0)
+  await orderLines.add(tx, {...line, appliedAt}, 'line-added', {unitId: provinceId}, line.id)
+  if (!needsPosition && listHistoriesChangedByOrderLine(line).length > 0)
     for (const {row, next} of await applyOrderLines(tx, order, [line], people))
       tx.record(buildOrderAppliedEvent(order, row, next))
   const written = formatDocumentNumber(taken)
@@ -115,16 +123,23 @@ async function cancel(tx: Tx, id: string, row: OfficialRow, reason: string): Pro
 export async function revertDisciplinaryOrder(tx: Tx, id: string): Promise<void> {
   const order = await orders.locked(tx, id, null)
   const lines = await listOrderLines(tx.db, id)
-  if (order.state !== 'applied') throw conflict('order.problem.restsOn')
-  const [problem] = (await findOrderLinesWithLaterChanges(tx.db, lines)).flatMap(({problems}) => problems)
+  if (order.state !== 'applied' && order.state !== 'in-force') throw conflict('order.problem.restsOn')
+  const applied = order.state === 'applied' ? lines : []
+  const [problem] = (await findOrderLinesWithLaterChanges(tx.db, applied)).flatMap(({problems}) => problems)
   if (problem) throw new Refusal('conflict', problem)
   const reason = 'ถอนหรือเพิกถอนคำสั่ง'
-  for (const {row, next} of await revertOrderLines(tx, lines, reason)) {
+  const people = await lockOfficials(
+    tx.db,
+    lines.map(({officialId}) => officialId),
+  )
+  for (const {row, next} of await revertOrderLines(tx, applied, reason)) {
     const {before, after} = diffOfficialFields(row, next)
     // Log the reversal in the personnel file's history only if the order changed the official's posting, salary or
     // status. That history is also read by people who may not see the penalty.
     if (lines.some((line) => listHistoriesChangedByOrderLine(line).length > 0))
       tx.record({...buildOfficialEvent('order-undone', next), before, after: {...after, orderId: id}})
+  }
+  for (const row of people.values()) {
     await cancel(tx, id, row, reason)
     if (order.correctsOrderId)
       await restore(tx, order.correctsOrderId, row, `ยกเลิกโดยคำสั่ง${order.issuer} ที่ ${formatOrderNumber(order)}`)

@@ -10,7 +10,12 @@ import {listPositionObstacles} from '../line/line.holders.store.ts'
 import {fillOrderLinesFromPositions, linkOrderLinesToPositions} from '../line/line.posts.store.ts'
 import {blankOrderLine, toOrderLineColumns} from '../line/line.ts'
 import {loadLatestHistoryStartDates, officialsByIds, orderLineById} from '../order.store.ts'
-import {type DisciplineAction, listHistoriesChangedByOrderLine, statusAfterOrderAction} from '../order.ts'
+import {
+  type DisciplineAction,
+  disciplineKinds,
+  listHistoriesChangedByOrderLine,
+  statusAfterOrderAction,
+} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {DisciplinaryOrderInput, DisciplinePlan} from './discipline.ts'
 
@@ -86,7 +91,10 @@ export async function prepareDisciplinaryOrder(db: Reader, input: DisciplinaryOr
     returns: action === 'bring-back' || action === 'reinstate',
     problems: [],
   }
-  return {row, line, plan: {...plan, problems: await validatePlan(db, row, line, plan, serviceState)}}
+  const problems = await validatePlan(db, row, line, plan, serviceState)
+  // A position that is not free holds the effect of a signed paper, and does not prevent its entry.
+  const preventing = problems.filter(({about}) => !(input.fromPaper && about === 'post'))
+  return {row, line, plan: {...plan, problems: preventing}, needsPosition: preventing.length < problems.length}
 }
 
 export const planDisciplinaryOrderEffects = async (
@@ -125,6 +133,17 @@ async function validatePlan(
     problems.push({about: 'post', message: {key: 'order.problem.postGone', values: {number: positionNumber}}})
   return problems
 }
+
+/** Whether a disciplinary order about this official waits for a position. */
+export const hasHeldDisciplinaryOrder = async (db: Reader, officialId: string): Promise<boolean> =>
+  (await db
+    .selectFrom('personnelOrderLine as line')
+    .innerJoin('personnelOrder as head', 'head.id', 'line.orderId')
+    .select('head.id')
+    .where('line.officialId', '=', officialId)
+    .where('head.kind', 'in', disciplineKinds)
+    .where('head.state', '=', 'in-force')
+    .executeTakeFirst()) !== undefined
 
 /**
  * Finds the office that pays an official's salary, from the personnel file or else from the position. Returns null if

@@ -38,7 +38,7 @@ export const recordedOrderFields = {
   ),
   numberYear: field.integer(documentYearRange.from, documentYearRange.to, {
     label: 'order.numberYear',
-    help: 'order.numberYearHelp',
+    neededWhen: 'order.numberYearNeeded',
     optional: true,
   }),
   ...orderSignatureFields,

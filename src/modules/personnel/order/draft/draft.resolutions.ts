@@ -1,6 +1,8 @@
 // The committee resolutions that a new order can cite. The committee module supplies them, if it is enabled.
 import type {Caller, Deps, Reader} from '#core'
+import type {Message} from '#lib'
 import type {Day} from '#thai'
+import type {OrderTable} from '../tables.ts'
 
 /** A passed resolution. `words` is the citation as the order prints it, and `about` says what was resolved. */
 export type ResolutionForOrder = {
@@ -21,10 +23,25 @@ declare module '#core' {
   interface Module {
     /** Lists the resolutions that the user may cite in a personnel order, latest first. */
     resolutionsForOrder?(reading: Reading, filter: ResolutionsForOrderFilter): Promise<ResolutionForOrder[]>
+    /** Returns the current citations of those resolutions that stand, by their IDs. Checks no permission. */
+    citeResolutions?(db: Reader, ids: string[]): Promise<ReadonlyMap<string, string>>
   }
 }
 
 export async function listResolutionsForOrder({modules}: Deps, reading: Reading, filter: ResolutionsForOrderFilter) {
   if (filter.id === null && filter.officialId === null) return []
   return (await modules.find((module) => module.resolutionsForOrder)?.resolutionsForOrder?.(reading, filter)) ?? []
+}
+
+/** Returns the current citations by the resolutions' IDs, or undefined if no module has resolutions. */
+export const citeResolutions = async ({modules}: Deps, db: Reader, ids: string[]) =>
+  modules.find((module) => module.citeResolutions)?.citeResolutions?.(db, ids)
+
+/** Says how the resolution that a submitted order cites has changed since the submission. */
+export async function listCitationChanges(deps: Deps, db: Reader, order: OrderTable): Promise<Message[]> {
+  const {resolutionId, resolutionCited} = order
+  const citations = resolutionId && (await citeResolutions(deps, db, [resolutionId]))
+  if (!citations || citations.get(resolutionId) === resolutionCited) return []
+  const citation = citations.get(resolutionId)
+  return [citation ? {key: 'order.citationChanged', values: {citation}} : {key: 'order.citationWithdrawn'}]
 }

@@ -1,8 +1,9 @@
 // Keeps a draft order equal to the records from which it was filled. A value that HR has changed by hand stays.
-import {type Listener, loadRecordEvents, type RecordedEvent, rowById, type Tx} from '#core'
+import {type Deps, type Listener, loadRecordEvents, type RecordedEvent, rowById, type Tx} from '#core'
 import {fullName} from '#thai'
 import {orderLines, orders} from '../order.store.ts'
 import type {OrderLineTable} from '../tables.ts'
+import {citeResolutions} from './draft.resolutions.ts'
 import {listDraftsCitingResolution, listOwnDraftLines} from './draft.sources.store.ts'
 
 /** The fields of a position's events, each with the position's column and the entry's copy of it. */
@@ -66,14 +67,16 @@ export const followDraftSources: Listener = {
   },
 }
 
-/**
- * Rewrites the citation of each draft order whose resolution has changed. `cite` returns the current citations by the
- * resolution's ID. A draft no longer cites a resolution that is missing from them.
- */
-export async function followCitedResolutions(tx: Tx, cite: (ids: string[]) => Promise<ReadonlyMap<string, string>>) {
+/** Rewrites the citation of each draft order whose resolution has changed, and removes that of a withdrawn one. */
+export async function followCitedResolutions(tx: Tx, deps: Deps) {
   const drafts = await listDraftsCitingResolution(tx.db)
   if (drafts.length === 0) return
-  const citations = await cite(drafts.flatMap(({resolutionId}) => resolutionId ?? []))
+  const citations = await citeResolutions(
+    deps,
+    tx.db,
+    drafts.flatMap(({resolutionId}) => resolutionId ?? []),
+  )
+  if (!citations) return
   for (const {id, resolutionId, resolutionCited} of drafts) {
     const words = citations.get(resolutionId ?? '') ?? null
     if (words === resolutionCited) continue
@@ -82,3 +85,13 @@ export async function followCitedResolutions(tx: Tx, cite: (ids: string[]) => Pr
   }
   await tx.flush()
 }
+
+const backToDraftEvents = ['personnel.order.returned', 'personnel.order.recalled']
+
+/** Updates the citation of an order that is a draft again. Its resolution may have changed while it was submitted. */
+export const followCitationOfReturnedOrder = (deps: Deps): Listener => ({
+  hears: ['Order'],
+  async listen(tx, events) {
+    if (events.some(({type}) => backToDraftEvents.includes(type))) await followCitedResolutions(tx, deps)
+  },
+})

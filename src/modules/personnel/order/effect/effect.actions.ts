@@ -36,6 +36,7 @@ import {
   listHistoriesChangedByOrderLine,
   type OrderLineProblems,
   secondmentReturnDate,
+  toWholeOrderProblems,
   undoesAnotherOrder,
 } from '../order.ts'
 import {renewContracts} from '../renewal/renewal.actions.ts'
@@ -57,7 +58,7 @@ export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
     try {
       await transact(deps, caller, async (tx) => {
         const problems = await tx.applyOrHold(() => step(tx, id))
-        if (problems.length > 0) throw new OrderBlockedError([{lineId: '', place: 1, officialId: '', problems}])
+        if (problems.length > 0) throw new OrderBlockedError(toWholeOrderProblems(problems))
       })
       return true
     } catch (error) {

@@ -8,11 +8,12 @@ import {civilServant} from '../../official/official.ts'
 import type {OfficialRow, OfficialValues} from '../../official/official-row.ts'
 import {isNotAppointed, leftServiceStatus, toStoredOfficialStatus} from '../../official/official-status.ts'
 import {isLevelOfPositionType} from '../../position/position-level.ts'
-import {validateActingOrderLines} from '../acting/acting.actions.ts'
+import {validateActingOrderLines, validateRestoredMandates} from '../acting/acting.actions.ts'
 import {isSalaryAmendment} from '../increase/increase.ts'
 import {listPositionObstacles} from '../line/line.holders.store.ts'
 import {loadSalariesFromDate} from '../line/line.store.ts'
 import {pickValuesSetByOrderLine} from '../line-values.ts'
+import {orderUndoneOnce} from '../order.invariants.ts'
 import {
   type LatestOfficialHistoryStartDates,
   listOrderLines,
@@ -24,14 +25,18 @@ import {
   actionsNeedingPlace,
   appointmentOrderActions,
   grantsMandate,
+  isDisciplinaryOrderKind,
+  isOrderOutForSignature,
   isPositionConflict,
   listHistoriesChangedByOrderLine,
   type OrderLineProblems,
+  toWholeOrderProblems,
   undoesAnotherOrder,
 } from '../order.ts'
 import {validateRenewalLines} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {listMissingTransferDetails} from '../transfer/transfer.store.ts'
+import {loadUndoingOrders} from '../undoing.store.ts'
 import {listReplacedLines, loadFilesWithoutLines} from './effect.replaced.store.ts'
 import {findOrderLinesWithLaterChanges} from './effect.undo.actions.ts'
 import {findBackdatedPromotions} from './late-rows.ts'
@@ -85,6 +90,7 @@ export async function validateOrderLines(
   // them. Once signed, such an order is applied unchanged, and any mistake is fixed by a later amendment.
   const isOfRound = order.salaryRoundId !== null
   if (isOfRound && (order.state !== 'draft' || isSalaryAmendment(order))) return []
+  if (isDisciplinaryOrderKind(order.kind)) return validateHeldReinstatement(db, order, lines)
   const ids = lines.map(({officialId}) => officialId)
   const on = order.effectiveOn
   const replaced = await listReplacedLines(db, order)
@@ -121,6 +127,21 @@ export async function validateOrderLines(
   return mergeByLine([...byLine(lines, found), ...(await listPositionObstacles(db, order, lines))])
 }
 
+/** Validates a disciplinary order that waits for a position. The rest was validated when the order was recorded. */
+async function validateHeldReinstatement(db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
+  const overtaken = new Map<string, Message[]>()
+  for (const line of lines) {
+    const kinds = listHistoriesChangedByOrderLine(line)
+    const latest = (await loadLatestHistoryStartDates(db, [line.officialId], kinds)).get(line.officialId) ?? {}
+    const later = kinds.filter((kind) => (latest[kind] ?? '') > order.effectiveOn)
+    overtaken.set(
+      line.id,
+      later.map((kind) => ({key: `order.problem.later.${kind}`, values: {day: latest[kind] ?? ''}})),
+    )
+  }
+  return mergeByLine([...byLine(lines, [overtaken]), ...(await listPositionObstacles(db, order, lines))])
+}
+
 const mergeByLine = (found: readonly OrderLineProblems[]): OrderLineProblems[] =>
   [...Map.groupBy(found, ({lineId}) => lineId).values()]
     .map((same) => ({...same[0]!, problems: same.flatMap(({problems}) => problems)}))
@@ -152,16 +173,35 @@ export async function validateOrderBeforeIssue(
 }
 
 /** Lists the problems that prevent an order's entry. A signed order is entered even if a position is not free. */
-export async function listProblemsPreventingEntry(db: Reader, order: OrderTable, lines?: OrderLineTable[]) {
-  const found = await validateOrderBeforeIssue(db, order, lines)
+export const listProblemsPreventingEntry = async (db: Reader, order: OrderTable, lines?: OrderLineTable[]) =>
+  omitProblemsThatOnlyHold(order, await validateOrderBeforeIssue(db, order, lines))
+
+/** Leaves out the position conflicts of a signed order, which hold its effect instead of preventing its entry. */
+export function omitProblemsThatOnlyHold(order: OrderTable, found: OrderLineProblems[]): OrderLineProblems[] {
   if (order.origin === 'own' && order.state !== 'approved') return found
   return found
     .map((line) => ({...line, problems: line.problems.filter((problem) => !isPositionConflict(problem))}))
     .filter(({problems}) => problems.length > 0)
 }
 
+/**
+ * Looks ahead to what `orderUndoneOnce` would find when this order is issued. An order that is out for signature
+ * competes with a draft of the province, but never holds back a signed order.
+ */
+async function listRivalUndoings(db: Reader, order: OrderTable): Promise<Message[]> {
+  if (order.issued === 1 || order.salaryRoundId !== null) return []
+  const originalId = order.correctsOrderId ?? ''
+  const others = (await loadUndoingOrders(db, [originalId])).get(originalId)?.filter(({id}) => id !== order.id) ?? []
+  const violations = orderUndoneOnce.check({undoing: [...others, {state: 'in-force'}]}, order.effectiveOn)
+  if (violations.length > 0) return violations.map(({message}) => message)
+  const competes = order.origin === 'own' && order.state === 'draft' && others.some(isOrderOutForSignature)
+  return competes ? [{key: 'order.problem.undoingProposed'}] : []
+}
+
 async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[]): Promise<OrderLineProblems[]> {
   if (!undoesAnotherOrder(order.kind)) return validateOrderLines(db, order, lines)
+  const rivals = [...(await listRivalUndoings(db, order)), ...(await validateRestoredMandates(db, order))]
+  if (rivals.length > 0) return toWholeOrderProblems(rivals)
   const original = await orderById(db, order.correctsOrderId ?? '')
   const resting =
     original?.state === 'applied' ? await findOrderLinesWithLaterChanges(db, await listOrderLines(db, original.id)) : []

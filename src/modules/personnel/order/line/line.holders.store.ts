@@ -2,12 +2,18 @@
 // at fault. It looks ahead to what `positionHolders` would find afterwards.
 import {type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
-import {toIdentifierComparisonKey} from '#thai'
-import {findHoldingOverlaps} from '../../position/occupancy.ts'
+import {fullName, toIdentifierComparisonKey} from '#thai'
+import {type ExpectedHolding, findHoldingOverlaps} from '../../position/occupancy.ts'
 import {listPositionNumberSpellings} from '../../position/position-link.ts'
 import {listHolderChangingLines, listPositionsOfOfficials, loadExpectedHoldings} from '../expected-holdings.store.ts'
 import {officialsByIds} from '../order.store.ts'
-import {formatOrderNumber, holderChangingActions, type OrderLineProblems, undoesAnotherOrder} from '../order.ts'
+import {
+  formatOrderNumber,
+  holderChangingActions,
+  isOrderOutForSignature,
+  type OrderLineProblems,
+  undoesAnotherOrder,
+} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {linkOrderLinesToPositions, loadPositionsByIds} from './line.posts.store.ts'
 
@@ -87,7 +93,7 @@ async function findUnavailablePositions(
       if (!line || !rival || rank(rival.officialId) === fills) continue
       const promise = rival.promise?.number
       const values = {number, order: promise ?? '', day: rival.from ?? ''}
-      if (rank(line.officialId) !== fills) found.set(line, {key: 'order.problem.postRefilled', values: {number}})
+      if (rank(line.officialId) !== fills) found.set(line, await describeNewHolder(db, number, rival))
       else if (promise) found.set(line, {key: 'order.problem.postGiven', values})
       else found.set(line, {key: 'order.problem.postHeld', values: {number}})
     }
@@ -106,6 +112,31 @@ async function findUnavailablePositions(
 }
 
 const fills = 2
+
+/**
+ * Says who has taken the position to which an official would return, and by which order. A secret order is not named,
+ * and neither is its official before the staff list shows the appointment.
+ */
+async function describeNewHolder(db: Reader, number: string, holding: ExpectedHolding): Promise<Message> {
+  const {officialId, positionId, from, promise} = holding
+  const row = (await officialsByIds(db, [officialId])).get(officialId)
+  if (!row || promise?.number === null) return {key: 'order.problem.postRefilled', values: {number}}
+  const applied = await db
+    .selectFrom('personnelOrderLine as line')
+    .innerJoin('personnelOrder as head', 'head.id', 'line.orderId')
+    .select(['head.number', 'head.numberYear'])
+    .where('line.officialId', '=', officialId)
+    .where('line.toPositionId', '=', positionId)
+    .where('head.effectiveOn', '=', from)
+    .where('head.state', '=', 'applied')
+    .where('head.secret', '=', 0)
+    .executeTakeFirst()
+  const order = promise?.number ?? (applied && formatOrderNumber(applied))
+  const values = {number, holder: fullName(row)}
+  return order
+    ? {key: 'order.problem.postRefilledByOrder', values: {...values, order}}
+    : {key: 'order.problem.postRefilledBy', values}
+}
 
 /**
  * Finds the other orders for the same positions that the expected holdings do not show. An issued order competes for a
@@ -131,7 +162,7 @@ async function findCompetingOrders(db: Reader, order: OrderTable, lines: Lines):
     const number = line.toPositionNumber ?? ''
     for (const other of byPost.get(postKey(line)) ?? []) {
       const day = other.effectiveOn
-      const isUnissued = other.state === 'proposed' || other.state === 'approved'
+      const isUnissued = isOrderOutForSignature(other)
       const competes = isUnissued
         ? order.origin === 'own' && order.state === 'draft'
         : line.toPositionId === null && day === order.effectiveOn

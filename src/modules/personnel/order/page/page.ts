@@ -14,6 +14,7 @@ import {
 import {canDraftOrders} from '../order.actions.ts'
 import {
   addNewcomerPath,
+  describeOrderProblem,
   formatOrderNumber,
   isDisciplinaryOrderKind,
   type OrderLineProblems,
@@ -187,21 +188,20 @@ function linesPage({order, asked: {q, after}, lines, count}: OrderPageData, t: T
  * from taking effect.
  */
 function noticeOf({order, problems, people}: OrderPageData, t: Translate) {
-  if (isDisciplinaryOrderKind(order.kind)) return callout('info', t('order.secret'), t('order.ofDiscipline'))
+  if (isDisciplinaryOrderKind(order.kind) && order.state !== 'in-force')
+    return callout('info', t('order.secret'), t('order.ofDiscipline'))
   if (problems.length === 0) return null
   const more = problems.length - maxShownProblems
-  const lineAt = (id: string) => (order.state === 'draft' ? `${orderPath(order.id)}/lines/${id}/change` : null)
+  const lineAt = (id: string) => (id && order.state === 'draft' ? `${orderPath(order.id)}/lines/${id}/change` : null)
   return {
     tone: 'attention',
     title: t(order.state === 'in-force' ? 'order.heldUp' : 'order.checks'),
     text: more > 0 ? t('order.checksMore', {shown: maxShownProblems, count: problems.length}) : null,
     items: problems.slice(0, maxShownProblems).flatMap((line) =>
-      line.problems.map(({key, values}) => {
+      line.problems.map((problem) => {
         const row = people.get(line.officialId)
-        return {
-          text: t('order.atLine', {place: line.place, name: row ? fullName(row) : '', problem: t(key, values)}),
-          href: lineAt(line.lineId),
-        }
+        const {key, values} = describeOrderProblem(problem, line.place, row && fullName(row))
+        return {text: t(key, values), href: lineAt(line.lineId)}
       }),
     ),
   }

@@ -7,12 +7,13 @@ import {buildEntryEvent, toEntryEventFields} from '../../entry/entry-event.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {formatOrderNumber} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {listPromisedContracts} from './renewal.store.ts'
 import {parseRenewalDetails, validateContractRenewal} from './renewal.ts'
 
 const kind = 'contract'
 const isRenewal = ({action}: OrderLineTable): boolean => action === 'renew'
 
-/** Validates contract renewal entries and returns the problems by entry id. Runs at most one query. */
+/** Validates contract renewal entries and returns the problems by entry id. Its queries run in batches. */
 export async function validateRenewalLines(
   db: Reader,
   order: OrderTable,
@@ -22,15 +23,15 @@ export async function validateRenewalLines(
 ): Promise<Map<string, Message[]>> {
   const replacedIds = new Set(replaced.map(({id}) => id))
   const renewals = lines.filter(isRenewal)
-  const contracts = await loadContractEntries(
-    db,
-    renewals.map(({officialId}) => officialId),
-  )
+  const ids = renewals.map(({officialId}) => officialId)
+  const contracts = await loadContractEntries(db, ids)
+  const promised = Map.groupBy(await listPromisedContracts(db, order, ids), ({officialId}) => officialId)
   return new Map(
     renewals.flatMap((line): [string, Message[]][] => {
       const row = people.get(line.officialId)
       const standing = (contracts.get(line.officialId) ?? []).filter(({id}) => !replacedIds.has(id))
-      return row ? [[line.id, validateContractRenewal(line, row, standing, order.effectiveOn)]] : []
+      const all = [...standing, ...(promised.get(line.officialId) ?? []).map((each) => ({...each, isPromised: true}))]
+      return row ? [[line.id, validateContractRenewal(line, row, all, order.effectiveOn)]] : []
     }),
   )
 }

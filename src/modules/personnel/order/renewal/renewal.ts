@@ -45,19 +45,19 @@ export function formatRenewalContractNumber(
 
 /**
  * Lists the reasons why an employee's contract cannot be renewed from the date `on`, such as an overlap with another
- * contract. `contracts` holds the employee's valid contracts.
+ * contract. `contracts` holds the employee's valid contracts, and those that other orders promise.
  */
 export function validateContractRenewal(
   {untilOn}: Pick<OrderLineTable, 'untilOn'>,
   {personnelType}: Pick<OfficialRow, 'personnelType'>,
-  contracts: readonly Pick<PersonnelEntry, 'validFrom' | 'validTo'>[],
+  contracts: readonly (Pick<PersonnelEntry, 'validFrom' | 'validTo'> & {isPromised?: boolean})[],
   on: Day,
 ): Message[] {
   if (personnelType !== contractStaffCategory) return [{key: 'order.problem.notContracted'}]
   if (untilOn === null) return [{key: 'order.problem.untilMissing'}]
   if (untilOn > addYears(on, maxEntryYearsAhead)) return [{key: 'entry.problem.farAhead', values: {day: untilOn}}]
   const clash = contracts.find(({validFrom, validTo}) => (validFrom ?? '') <= untilOn && (validTo ?? '9') >= on)
-  return clash
-    ? [{key: 'order.problem.contractRuns', values: {from: clash.validFrom ?? '', to: clash.validTo ?? ''}}]
-    : []
+  if (!clash) return []
+  const key = clash.isPromised ? 'order.problem.renewedAlready' : 'order.problem.contractRuns'
+  return [{key, values: {from: clash.validFrom ?? '', to: clash.validTo ?? ''}}]
 }

@@ -287,3 +287,23 @@ test('a second delegation to the same person is refused only if its matters and 
   t.is(await status({matters: ['personnel-order'], agencies: []}), 422)
   t.is(await status({}), 422)
 })
+
+test('a correction is not cancelled if that would give the original’s authority to a second acting official', async (t) => {
+  const {office, hr, deps, recorded, line, night} = await house(t)
+  const original = await recorded({kind: 'act-for'}, line())
+  const correction = await recorded(
+    {kind: 'correct', correctsOrderId: original.order.slice(-26)},
+    line({untilOn: '20/1/2570'}),
+  )
+  await night()
+  const other = await insertOfficialFromForm(deps, 2, office.home)
+  const {accountId} = await office.staff(null, 'นางสมหญิง ใจดี')
+  await deps.db.updateTable('account').set({officialId: other.id}).where('id', '=', accountId).execute()
+  const successor = await recorded({kind: 'act-for', effectiveOn: '21/1/2570'}, line({officialId: other.id}))
+  const cancel = ({order}: {order: string}) => recorded({kind: 'cancel', correctsOrderId: order.slice(-26)})
+  const refused = await cancel(correction)
+  t.is(refused.enforced.status, 422)
+  t.regex(refused.enforced.text, /มีผู้ได้รับอำนาจของตำแหน่งนี้อยู่แล้ว/)
+  await cancel(successor)
+  t.is((await hr.client.post(`${refused.order}/enforcement`, {version: '1'})).status, 303)
+})

@@ -1,11 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
+import {transact} from '#core'
 import {formatCellAsText, writeWorkbook} from '#lib/sheets'
 import {decryptNationalId} from '#modules/personnel/official/official-row.ts'
 import {type AnnexField, annexHeadings} from '#modules/personnel/order/annex/annex.ts'
+import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {serve, testDeps} from '../../../../support/app.ts'
+import {consoleCaller} from '../../../../support/console.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/modules/personnel/hr-desk.ts'
 import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {positionInput} from '../../../../support/modules/personnel/positions.ts'
 import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
 
@@ -239,4 +244,25 @@ test('an annex for a correction changes the copied entries and adds the other pe
     (await lines()).filter(({orderId}) => order.endsWith(orderId)).map(({place, toSalary}) => [place, toSalary]),
     [1, 2].map((place) => [place, 2_700_000]),
   )
+})
+
+test('an annex row into an occupied position is refused for a draft, but entered and held for a signed order', async (t) => {
+  const {deps, hr, treasury, official, record, enforce, file, page} = await setUpPersonnelOrderOffice(t)
+  await insertOfficialFromForm(deps, 2, treasury, {firstName: 'มานี', positionNumber: '1002'})
+  const position = {...positionInput(treasury, {number: '1002'}), since: null}
+  await transact(deps, await consoleCaller(deps), (tx) => createPosition(tx, position))
+  const nationalId = decryptNationalId(deps.keys, official.nationalIdSealed)
+  const bytes = await workbook([{nationalId, toPositionNumber: '1002'}], moves)
+  async function upload({location}: {location: string | null}) {
+    const order = location?.split('?')[0] ?? ''
+    const annex = await hr.upload(`${order}/annexes`, {}, {field: 'file', name: 'บัญชี.xlsx', bytes})
+    await hr.post(`${annex.location}/application`, {})
+    return order
+  }
+  const heading = {kind: 'relocate', subject: 'ย้าย', effectiveOn: '10/1/2570'}
+  t.is((await page(await upload(await hr.post('/personnel/orders', heading)))).total, 0)
+  const signed = await upload(await record(heading))
+  t.is(await enforce(signed), 303)
+  t.regex((await page(signed)).notice.items[0].text, /1002 ยังมีผู้ครอง/)
+  t.is((await file())?.positionNumber, '1001')
 })

@@ -134,3 +134,20 @@ test('a renewal can be cancelled by another order, unless its contract has been 
   const rows = await deps.db.selectFrom('officialEntry').select('id').where('removed', '=', 1).execute()
   t.is(rows.length, 1)
 })
+
+test('a contract is not renewed twice while the first renewal is out for signature or waits for its date', async (t) => {
+  const {client, order, line, enforced} = await house(t)
+  async function propose(effectiveOn: string, untilOn: string) {
+    const {location} = await client.post('/personnel/orders', {kind: 'renew', subject: 'ต่อสัญญา', effectiveOn})
+    const at = location?.split('?')[0] ?? ''
+    t.is((await line(at, {untilOn})).status, 303)
+    return client.post(`${at}/proposal`, {route: 'governor'})
+  }
+  const [first, second] = [await order(), await order()]
+  for (const at of [first, second]) await line(at)
+  t.is((await enforced(first)).status, 303)
+  t.regex((await enforced(second)).text, /มีคำสั่งอื่นต่อสัญญาจ้าง/)
+  t.regex((await propose('1/10/2570', '30/9/2571')).text, /มีคำสั่งอื่นต่อสัญญาจ้าง/)
+  t.is((await propose('1/10/2574', '30/9/2575')).status, 303)
+  t.regex((await propose('1/10/2574', '30/9/2575')).text, /มีคำสั่งอื่นต่อสัญญาจ้าง/)
+})
