@@ -25,7 +25,9 @@ import {leaveAbilities} from './leave/leave.abilities.ts'
 import {leaveRecordKinds} from './leave/leave.record.ts'
 import {leaveRuleSubject} from './leave/rule-subject.ts'
 import {createLeaveTotalsImportHandler} from './leave/totals.actions.ts'
+import {followUnpaidLeaveSources} from './leave/unpaid.actions.ts'
 import {createComparisonUploadHandler} from './liaison/comparison.actions.ts'
+import {commissionLetterDateOrder} from './liaison/letter.invariants.ts'
 import {commissionLetters, comparisons, liaisonAbilities} from './liaison/liaison.ts'
 import {hrPlanLivePage, hrReportLivePage, provinceStructurePage} from './live/live.ts'
 import {nav} from './nav.ts'
@@ -40,9 +42,10 @@ import {alertOnOversightOfficerChanges} from './official/overseer.actions.ts'
 import {writeBuckets} from './official/search/index.ts'
 import {createOrderAnnexImportHandler} from './order/annex/annex.actions.ts'
 import {orderAgendaProposalKind} from './order/draft/draft.offer.ts'
-import {followDraftSources} from './order/draft/draft.sources.ts'
+import {followCitationOfReturnedOrder, followDraftSources} from './order/draft/draft.sources.ts'
 import {applyOrders} from './order/effect/effect.actions.ts'
 import {retryHeldOrders} from './order/effect/effect.hold.actions.ts'
+import {orderUndoneOnce} from './order/order.invariants.ts'
 import {orderAbilities, orderRecords} from './order/order.record.ts'
 import {applyOrdersJob} from './order/order.ts'
 import {appointmentRuleSubject, resignationRuleSubject} from './order/rule-subject/rule-subject.ts'
@@ -304,8 +307,14 @@ export const personnel: Module = {
   calendar: {deadline: defaultDeadlineLabel},
   firstSteps: loadHrSetupChecklist,
   tasks: taskSources,
-  invariants: [...registerInvariants, positionHolders, probationEvaluationOrder],
-  listeners: [
+  invariants: [
+    ...registerInvariants,
+    positionHolders,
+    probationEvaluationOrder,
+    orderUndoneOnce,
+    commissionLetterDateOrder,
+  ],
+  listeners: (deps) => [
     {listen: writeBuckets},
     // `alertOnOversightOfficerChanges` identifies oversight officers by their roles. It must therefore run before
     // `endRolesOnOfficialEvents`, which may revoke those roles.
@@ -315,6 +324,8 @@ export const personnel: Module = {
     {hears: ['Order', 'RoleGrant'], listen: scheduleHandoverJob},
     retryHeldOrders,
     followDraftSources,
+    followCitationOfReturnedOrder(deps),
+    followUnpaidLeaveSources(deps),
   ],
   nav,
 }
