@@ -201,11 +201,10 @@ async function listRivalUndoings(db: Reader, order: OrderTable): Promise<Message
 async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[]): Promise<OrderLineProblems[]> {
   if (!undoesAnotherOrder(order.kind)) return validateOrderLines(db, order, lines)
   const rivals = [...(await listRivalUndoings(db, order)), ...(await validateRestoredMandates(db, order))]
-  if (rivals.length > 0) return toWholeOrderProblems(rivals)
   const original = await orderById(db, order.correctsOrderId ?? '')
   const resting =
     original?.state === 'applied' ? await findOrderLinesWithLaterChanges(db, await listOrderLines(db, original.id)) : []
-  if (resting.length > 0) return resting
+  if (resting.length + rivals.length > 0) return [...resting, ...toWholeOrderProblems(rivals)]
   return order.kind === 'cancel' ? listPositionObstacles(db, order, []) : validateOrderLines(db, order, lines)
 }
 
