@@ -194,7 +194,7 @@ test('a past staff list shows the staff category of its date, until the change i
     })
   await save({personnelType: 'ลูกจ้างประจำ', postingManner: 'change', postingSince: '1/12/2569'})
   t.deepEqual(await categories(), ['ข้าราชการ', 'ลูกจ้างประจำ'])
-  await save({personnelType: 'พนักงานราชการ'})
+  await save({personnelType: 'พนักงานราชการ', postingManner: 'correction'})
   t.deepEqual(await categories(), ['ข้าราชการ', 'พนักงานราชการ'])
   const postings = deps.db.selectFrom('officialPosting').select('id').where('validFrom', '=', '2026-12-01')
   const {id: rowId} = await postings.executeTakeFirstOrThrow()

@@ -45,7 +45,6 @@ const untold: Reasons = {
     'ruleChange.keeper ruleChange.typed ruleChange.impactJobId',
   'repeats its event as a sentence for the overseers': 'alert.message',
   'follows from the signer’s name and the register': 'signature.unverified signature.signerOffice',
-  'is what the finding held before the step': 'followUp.wasReturned',
   'is logged as probationEvaluationNumber': 'probationEvaluation.number',
   'is told by their numbers': 'reportOrder.findingIds',
   'is told by his name': 'dutyItem.ownerId',

@@ -23,7 +23,7 @@ const documents = {
     async ({db}) => {
       const signed = db.selectFrom('controlReport').select('id').where('signedOn', 'is not', null)
       const {id} = await signed.executeTakeFirstOrThrow()
-      const unsigned = {state: 'reviewed', signedOn: null, signatureId: null} as const
+      const unsigned = {state: 'reviewed', signedOn: null, signatureId: null, sentOn: null} as const
       await db.updateTable('controlReport').set(unsigned).where('id', '=', id).execute()
       return {print: `/duties/control/reports/${id}/print/1`, form: `/duties/control/reports/${id}/from-paper`}
     },

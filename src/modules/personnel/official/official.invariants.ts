@@ -41,7 +41,7 @@ export const officialDateOrder = defineInvariant({
       const day = dates[field]
       if (!day || !enteredOn || day >= enteredOn) continue
       violations.push({
-        field: field === 'leftOn' ? 'enteredOn' : [field, 'enteredOn'],
+        field: field === 'leftOn' ? 'enteredOn' : field,
         message: {key: beforeEntryMessages[field], values: {day: enteredOn}},
       })
     }

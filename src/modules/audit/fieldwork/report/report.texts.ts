@@ -1,5 +1,5 @@
 // A draft report's summary and orders follow its findings until somebody edits them or the report is submitted.
-import type {Reader, Tx} from '#core'
+import {hasChangedFields, type Reader, type Tx} from '#core'
 import {defineProposedTexts} from '#services/proposed-texts'
 import {type Day, formatDay} from '#thai'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
@@ -104,12 +104,10 @@ export async function freezeReportTexts(tx: Tx, report: EngagementReportTable): 
   for (const order of await listDraftOrders(tx.db, report, tx.today)) {
     const {what = order.what, byWhen = order.byWhen} = await orderTexts.freeze(tx, null, order)
     const row = await ordersOnAuditReports.locked(tx, order.id, null)
-    if (what) await ordersOnAuditReports.update(tx, row, {what, byWhen})
-    else
-      await ordersOnAuditReports.remove(tx, row, 'order-removed', {
-        subjectId: report.engagementId,
-        unitId: report.unitId,
-      })
+    const event = {subjectId: report.engagementId, unitId: report.unitId}
+    if (!what) await ordersOnAuditReports.remove(tx, row, 'order-removed', event)
+    else if (hasChangedFields(row, {what, byWhen}))
+      await ordersOnAuditReports.change(tx, row, {what, byWhen}, 'order-changed', event)
   }
   return summary ?? report.summary
 }

@@ -67,7 +67,7 @@ test('scheduling a plan item opens its engagement', async (t) => {
   const days = {fromDay: '3/1/2571', toDay: '31/1/2571'}
   await postAndAssertAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, head, days))
   t.is((await readScheduleSlots(chief)).length, 1)
-  const later = {fromDay: '1/2/2571', toDay: '29/2/2571'}
+  const later = {fromDay: '1/2/2571', toDay: '29/2/2571', accept: 'outsideMonths', reason: 'เพิ่มวัน'}
   t.is(
     (await chief.client.post('/audit/schedule/slots', scheduleSlotInput(what, head, later))).status,
     409,
