@@ -1,4 +1,4 @@
-import {type Action, assertVersionUnchanged, can, type Deps, hasChangedFields, type Tx} from '#core'
+import {type Action, assertVersionUnchanged, can, type Deps, hasChangedFields, type Reader, type Tx} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {
@@ -97,6 +97,10 @@ export const assessmentRowWithdrawal = controlAssessmentRows.withdrawal({
   },
 })
 
+export async function assertFindingWithdrawn(db: Reader, id: string, rowId: string): Promise<void> {
+  if (!(await listRowIdsOfWithdrawnFindings(db, id)).includes(rowId)) throw conflict('control.problem.notWithdrawn')
+}
+
 /**
  * Keeps a row whose finding was withdrawn, as the agency's own. No text changes, so a submitted assessment stays
  * submitted.
@@ -105,7 +109,7 @@ export const assessmentRowWithdrawal = controlAssessmentRows.withdrawal({
 export async function keepAssessmentRow(tx: Tx, id: string, rowId: string): Promise<void> {
   const {assessment} = await lockForUpdate(tx, id, 'read')
   if (!canEditControlAssessment(tx.ability, assessment)) throw forbidden()
-  if (!(await listRowIdsOfWithdrawnFindings(tx.db, id)).includes(rowId)) throw conflict('refusal.changed')
+  await assertFindingWithdrawn(tx.db, id, rowId)
   const row = await controlAssessmentRows.locked(tx, rowId, null)
   await controlAssessmentRows.change(tx, row, {findingId: null}, 'row-kept')
 }

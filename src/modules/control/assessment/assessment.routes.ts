@@ -339,6 +339,7 @@ const rowRoutes: PageRouteRegistrar = (router, deps) => {
   form('keepRow', {
     path: `${assessmentRoute}/rows/:row/keeping`,
     load: withRow,
+    requireOpen: ({id, entry}) => act.assertFindingWithdrawn(deps.db, id, entry.id),
     lead: ({entry}) => ({risk: entry.risk}),
     run: (tx, {id, entry}) => act.keepAssessmentRow(tx, id, entry.id),
     redirect,
