@@ -36,6 +36,14 @@ export function parseDateBounds<Row>(query: Query, columns: readonly ListColumn<
   return {bounds, problems}
 }
 
+/** Converts typed bounds to the bounds that the columns' values are compared with. */
+export const toValueBounds = <Row>(bounds: readonly DateBound<Row>[]): DateBound<Row>[] =>
+  bounds.map((bound) => {
+    const dayAt = (end: DateBound<Row>['end']) =>
+      bounds.find((it) => it.column === bound.column && it.end === end)?.day ?? null
+    return {...bound, day: bound.column.toValueRange?.({from: dayAt('from'), to: dayAt('to')})[bound.end] ?? bound.day}
+  })
+
 /** A date that is hidden from the reader is in no range, so that narrowing the range cannot reveal it. */
 export function isWithinBound<Row>(row: Row, {column, end, day}: DateBound<Row>): boolean {
   const value = column.value(row)

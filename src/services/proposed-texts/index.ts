@@ -8,6 +8,7 @@ import {createSourceListeners, listChangedSourceTasks, listProposedTexts} from '
 export {listChangedSourceNotes} from './changed-source-note.ts'
 export {createFormProposals, readProposalAnswers} from './proposal.form.ts'
 export {defineProposedTexts, type ProposalAnswers} from './proposed-texts.ts'
+export {findChangedSourcePath} from './sent-texts.ts'
 
 const forgetBases: JobRunner = async (deps, {caller}) => {
   for (const texts of await listProposedTexts(deps.modules))

@@ -31,6 +31,12 @@ export async function compareWithSource(deps: Deps, db: Reader, texts: ProposedT
   })
 }
 
+/** Finds the page that shows how the source of one of these sent records has changed, if nobody has noted that yet. */
+export async function findChangedSourcePath(db: Reader, {name}: {name: string}, ids: readonly string[]) {
+  const outdated = (await listOutdatedRecords(db)).find(({texts, recordId}) => texts === name && ids.includes(recordId))
+  return outdated ? changedSourcePath(name, outdated.recordId) : null
+}
+
 export const createSourceListeners = (deps: Deps): Listener[] =>
   deps.modules.flatMap(({proposedTexts}) => {
     if (!proposedTexts?.hears) return []

@@ -22,7 +22,7 @@ import {meetingCrumbs, requireEditableMeeting, requireVisibleMeeting} from '../m
 import {buildLiveMeetingStatus} from '../meeting/now.page.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
-import {findItemFormToReview, offeredItemTexts} from '../offer/offer.texts.ts'
+import {findItemPathToReview, offeredItemTexts} from '../offer/offer.texts.ts'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {lockProceedings} from '../proceedings/proceedings.actions.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
@@ -204,7 +204,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   const now = row.state === 'open' ? buildLiveMeetingStatus(sitting, reader) : null
   const earlierNotes = await listEarlierDiscussionNotes(deps.db, item, reader)
   const hasMatter = Boolean(item.background || details.minutes) || earlierNotes.length > 0
-  const changedSource = (await findItemFormToReview(deps, caller.ability, [item]))?.location ?? null
+  const changedSource = await findItemPathToReview(deps, caller.ability, [item])
   const page = agendaItemPage(details, reader)
   show(ctx, deps, 'committee/agenda/show', {...page, tied, now, earlierNotes, hasMatter, changedSource})
 }

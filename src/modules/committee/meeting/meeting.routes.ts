@@ -22,7 +22,7 @@ import {listUnsentMinutesLinks} from '../agenda/enclosure-check.ts'
 import {listUnreturnedCopies} from '../agenda/item-copy.store.ts'
 import {listItemIdsReceivedAfterEdition} from '../drafts.store.ts'
 import {listMinutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
-import {findItemFormToReview} from '../offer/offer.texts.ts'
+import {findItemFormToReview, findItemPathToReview} from '../offer/offer.texts.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import {agendaTemplate, loadAgendaViewOptions} from './agenda.paper.ts'
@@ -125,8 +125,8 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
     panels: await loadRecordPanels(deps, caller, {subject: meetingSubject, id: row.id}, lang),
     history: await loadTimeline(deps, caller, meetingSubject, row.id, lang, 5),
   }
-  const review = await findItemFormToReview(deps, reader.ability, file.items)
-  show(ctx, deps, 'committee/meeting/show', {...meetingPage(read, reader), changedSource: review?.location ?? null})
+  const changedSource = await findItemPathToReview(deps, reader.ability, file.items)
+  show(ctx, deps, 'committee/meeting/show', {...meetingPage(read, reader), changedSource})
 }
 
 async function showLiveMeeting(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,7 +1,7 @@
 // The texts of an agenda item that was made from another module's record. Many pages, documents and searches read an
 // item's columns, so those always hold the resolved texts, and `syncOfferedTexts` writes them when the record changes.
 import {type Ability, can, type Deps, type Tx} from '#core'
-import {defineProposedTexts, type ProposalAnswers} from '#services/proposed-texts'
+import {defineProposedTexts, findChangedSourcePath, type ProposalAnswers} from '#services/proposed-texts'
 import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {findOfferOfItem} from './offer.store.ts'
@@ -37,6 +37,22 @@ export async function findItemFormToReview(deps: Deps, ability: Ability, items: 
     if (form) return form
   }
   return null
+}
+
+/** Finds where the user can check an item whose record has changed, whether or not the agenda has been sent. */
+export async function findItemPathToReview(deps: Deps, ability: Ability, items: readonly AgendaItemTable[]) {
+  const form = await findItemFormToReview(deps, ability, items)
+  const sent = items.filter((item) => !offeredItemTexts.isOpen(item) && can(ability, 'edit', agendaItemSubject, item))
+  return (
+    form?.location ??
+    (sent.length > 0
+      ? findChangedSourcePath(
+          deps.db,
+          offeredItemTexts,
+          sent.map(({id}) => id),
+        )
+      : null)
+  )
 }
 
 export type ItemTexts = Pick<AgendaItemTable, 'title' | 'background' | 'proposal'>

@@ -77,13 +77,17 @@ test('the notice’s form first shows how the order differs from a reworded item
 })
 
 test('a sent item stays until its secretary takes the order’s change, of which the members are then told', async (t) => {
-  const {deps, secretary, members, add, background, edit, send, findTask} = await placedOrder(t)
+  const {deps, secretary, members, meeting, item, add, background, edit, send, findTask} = await placedOrder(t)
   await send()
   await add('สอง')
   t.regex(await background(), /จำนวน 1 ราย/)
   const task = String(await findTask())
   t.regex((await secretary.get(task)).text, /จำนวน 2 ราย/)
   t.is((await members[0]?.client.get(task))?.status, 404)
+  for (const page of [item, meeting]) {
+    t.is((await secretary.getJson(page)).json().changedSource, task)
+    t.is((await members[0]?.client.getJson(page))?.json().changedSource, null)
+  }
   t.regex(await edit(), /^422/)
   t.is(await edit({'difference:background': 'take'}), 'saved')
   t.regex(await background(), /จำนวน 2 ราย/)

@@ -72,6 +72,8 @@ test('a range of dates selects by the last day in service, on the page, in print
       await head.getJson(`/personnel/officials/retirements?from.retiresOn=${from}&to.retiresOn=${to}`)
     ).json()
     t.deepEqual(names(page), [`นาย${name} ใจดี`])
+    const staff = await head.getJson(`/personnel/officials?from.retiresOn=${from}&to.retiresOn=${to}`)
+    t.deepEqual(names(staff.json()), names(page))
     t.deepEqual(names((await head.getJson(page.print)).json()), names(page))
     t.deepEqual((await downloadWorkbookAsCsv(head, page.export.href)).text.match(/นาย\S+ ใจดี/g), names(page))
   }
