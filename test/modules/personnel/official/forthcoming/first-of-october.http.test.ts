@@ -189,7 +189,7 @@ test('the handover page and its printout show the current status of the successo
   await o.decide('refusal')
   await says(/บทบาทของผู้รับมอบไม่ได้รับการยืนยัน/)
   await o.grant('auditor')
-  await says(/ยืนยันแล้ว มีผลเมื่อถึงวัน/)
+  await says(/ยืนยันแล้ว ยังไม่มีผล/)
   await o.decide('revocation', o.admin)
   await says(/ถูกยกเลิกในภายหลัง/)
 })
