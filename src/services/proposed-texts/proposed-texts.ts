@@ -188,6 +188,7 @@ export type ProposedTexts<Row = never> = Pick<
   editedBy: string
   isOpen(row: Row): boolean
   stored(row: Row, part: string): ProposedValue
+  formPath(row: Row, part: string): string
   read(deps: Deps, db: Reader, row: Row): Promise<ProposedText[]>
 }
 

@@ -14,7 +14,8 @@ export const changedSourceRoutes: PageRouteRegistrar = (router, deps) => {
     const kind = orNotFound(recordKinds(deps).get(texts.record))
     const name = (await kind.names?.(deps.db, [row.id], lang))?.get(row.id)
     const changed = (await compareWithSource(deps, deps.db, texts, row)).filter(({hasChanged}) => hasChanged)
-    return {texts, row, changed, name, label: kind.label, href: kind.href?.(row.id) ?? '/'}
+    const href = kind.href?.(row.id) ?? texts.formPath(row as never, changed[0]?.basis.part ?? '')
+    return {texts, row, changed, name, label: kind.label, href}
   }
   formGroup(router, deps, {
     messages: 'proposedText',
@@ -22,11 +23,11 @@ export const changedSourceRoutes: PageRouteRegistrar = (router, deps) => {
     above: ({name, label, href}, t) => [{label: name ?? t(label), href}],
   })('note', {
     path: changedSourcePath(':texts', ':id'),
-    page({texts, row, changed}, t, ctx) {
+    page({texts, row, changed, href}, t, ctx) {
       const items = changed.flatMap(({basis: {part, lineHashes}, proposal}) => {
         const difference = findDifference(texts.stored(row as never, part), lineHashes, proposal)
         const notes = describeDifference(texts, part, difference, t, ctx.state.lang)
-        return notes.map((note) => ({text: `${t(texts.label(part))} · ${note}`, href: null}))
+        return notes.map((note) => ({text: `${t(texts.label(part))} · ${note}`, href}))
       })
       const title = t(changed.length > 0 ? 'proposedText.changed' : 'proposedText.unchanged')
       return {callout: {tone: 'attention', title, text: null, items}}

@@ -84,6 +84,7 @@ test('a sent item stays until its secretary takes the order’s change, of which
   const task = String(await findTask())
   t.regex((await secretary.get(task)).text, /จำนวน 2 ราย/)
   t.is((await members[0]?.client.get(task))?.status, 404)
+  t.is((await secretary.getJson(task)).json().callout.items[0].href, `${item}/edit`)
   for (const page of [item, meeting]) {
     t.is((await secretary.getJson(page)).json().changedSource, task)
     t.is((await members[0]?.client.getJson(page))?.json().changedSource, null)
