@@ -1,6 +1,6 @@
 // Filters, sorts and groups the rows of a list in memory. The rows are already limited to those that the user may see.
 import {type ListSortGroupAndFilters, listSortAndGroupColumns} from './arrangement.ts'
-import {isWithinBound, toValueBounds} from './date-range.ts'
+import {isWithinBound} from './date-range.ts'
 import {getRowGroupKey, hiddenValue, isKnownGroupKey, type ListColumn, sortDistinctColumnValues} from './list-column.ts'
 
 /** The columns and data source that a list provides, so that users can sort its rows or count them by group. */
@@ -29,11 +29,10 @@ export async function readSortedFilteredRows<Row>(source: ListSource<Row>, arran
   if (inUse.length === 0 && !source.filtersInMemory) return null
   const summed = countBy.length > 0 ? listSummedColumns(source) : []
   const all = await source.readAll([...inUse, ...summed].map(({name}) => name))
-  const bounds = toValueBounds(dateBounds)
   const rows = all.filter(
     (row) =>
       selections.every(({column, key}) => getRowGroupKey(column, row) === key) &&
-      bounds.every((bound) => isWithinBound(row, bound)),
+      dateBounds.every((bound) => isWithinBound(row, bound)),
   )
   return sort && countBy.length === 0 ? sortRows(rows, sort.column, sort.isDescending) : rows
 }

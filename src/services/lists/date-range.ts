@@ -36,14 +36,6 @@ export function parseDateBounds<Row>(query: Query, columns: readonly ListColumn<
   return {bounds, problems}
 }
 
-/** Converts typed bounds to the bounds that the columns' values are compared with. */
-export const toValueBounds = <Row>(bounds: readonly DateBound<Row>[]): DateBound<Row>[] =>
-  bounds.map((bound) => {
-    const dayAt = (end: DateBound<Row>['end']) =>
-      bounds.find((it) => it.column === bound.column && it.end === end)?.day ?? null
-    return {...bound, day: bound.column.toValueRange?.({from: dayAt('from'), to: dayAt('to')})[bound.end] ?? bound.day}
-  })
-
 /** A date that is hidden from the reader is in no range, so that narrowing the range cannot reveal it. */
 export function isWithinBound<Row>(row: Row, {column, end, day}: DateBound<Row>): boolean {
   const value = column.value(row)
@@ -64,9 +56,6 @@ export function buildDateRangeFields<Row>(query: Query, columns: readonly ListCo
   return list.map((field) => ({...field, help: null, describedBy: field.error ? `${field.id}-error` : ''}))
 }
 
-/** Reads the range of one date column from a query, for a list that loads its rows by that range. */
-export function readDateRange(query: Query, name: string): {from: Day | null; to: Day | null} {
-  const {bounds} = parseDateBounds(query, [{name, label: '', kind: 'day', value: () => null}])
-  const dayAt = (end: (typeof ends)[number]) => bounds.find((bound) => bound.end === end)?.day ?? null
-  return {from: dayAt('from'), to: dayAt('to')}
-}
+/** Whether a query limits any date column, for a list whose default range those dates replace. */
+export const hasDateRange = (query: Query): boolean =>
+  Object.entries(query).some(([name, typed]) => isDateRangeParameter(name) && typed.trim() !== '')

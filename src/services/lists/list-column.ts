@@ -1,13 +1,11 @@
 // The columns by which a list can be sorted and counted, and the order and labels of their values.
 import type {Translate} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
-import {type Day, fiscalYearOf, formatBaht, formatNumber, sortInThaiOrder} from '#thai'
+import {fiscalYearOf, formatBaht, formatNumber, sortInThaiOrder} from '#thai'
 
 /** Stands for a value that this reader may not see. Null stands for a value that is not recorded. */
 export const hiddenValue = Symbol('hidden')
 export type ColumnValue = string | number | null | typeof hiddenValue
-
-type DateRange = Record<'from' | 'to', Day | null>
 
 export type ListColumn<Row> = {
   /** The column's name in URLs. Saved lists store it, and an operation of the API may promise it. */
@@ -24,8 +22,6 @@ export type ListColumn<Row> = {
    * values are in satang (1/100 baht).
    */
   kind?: 'day' | 'number' | 'money'
-  /** For a date column whose typed range means other dates than its values: converts the range. Both include their ends. */
-  toValueRange?(typed: DateRange): DateRange
   /** Returns the label of a text value that is an id or a code. Rows are sorted by this label. */
   valueLabel?(value: string): string
   /** The label of the rows without a value, if the list has words of its own for them. */

@@ -184,12 +184,14 @@ export function retirementsPage(read: RetirementsPageData, ordered: DepartureOrd
     chips,
     clear: retirementsPath,
     print: withQuery(`${retirementsPath}/print`, fields),
-    notice: announces
-      ? {
-          label: t('personnel.retirement.notice', {year: filter.from}),
-          href: withQuery(retirementNoticePath, [['year', String(filter.from)]]),
-        }
-      : null,
+    // An announcement is for a whole year, which typed dates need not be.
+    notice:
+      announces && !read.hasDates
+        ? {
+            label: t('personnel.retirement.notice', {year: filter.from}),
+            href: withQuery(retirementNoticePath, [['year', String(filter.from)]]),
+          }
+        : null,
     export: exports ? {href: withQuery(`${retirementsPath}/export.xlsx`, narrowed), count: null} : null,
     ordered:
       ordered && count > 0

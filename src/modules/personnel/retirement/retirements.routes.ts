@@ -6,8 +6,8 @@ import {
   applyListSortAndGrouping,
   arrangePrintedRows,
   buildSortedOrGroupedExport,
+  hasDateRange,
   listRoutes,
-  readDateRange,
   type SpreadsheetExport,
 } from '#services/lists'
 import {arabicDigits, formatDay, fullName} from '#thai'
@@ -33,7 +33,6 @@ import {
   findRetirementNoticeWordingId,
   retirementNoticePath,
 } from './notice.paper.ts'
-import {isRangeOfLastDays} from './retirement.ts'
 import {
   allRetirementDates,
   coversAllYears,
@@ -59,7 +58,7 @@ const batchSize = 500
 
 /** The list of people leaving service as a workbook, limited to what the reader may export. */
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
-  const {ability, filter, directory, byLastDay, asked: params} = await readRequest(ctx, deps)
+  const {ability, filter, directory, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const {db} = deps
   const unitId = resolveExportUnitId(directory, filter.unit)
@@ -89,7 +88,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
         row.retiresOn === null ? null : retirementFiscalYear(row.retiresOn),
       ]
   }
-  const source = retirementsSource(db, ability, {question, directory, byLastDay}, t)
+  const source = retirementsSource(db, ability, {question, directory}, t)
   return buildSortedOrGroupedExport(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, (arranged) => ({
     name: t('personnel.retirement.many'),
     sheet: t('personnel.retirement.many'),
@@ -161,17 +160,16 @@ async function readRequest(ctx: Ctx, deps: Deps) {
   const filter = readRetirementFilter(parseQueryParams(ctx), years)
   const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
-  const typed = readDateRange(parseQueryParams(ctx), 'retiresOn')
-  const hasDates = typed.from !== null || typed.to !== null
+  const hasDates = hasDateRange(parseQueryParams(ctx))
   // Typed dates replace the default of ten years. The list's source then selects the rows within them.
   const span =
     hasDates && coversAllYears(filter, years) ? allRetirementDates : retirementDateRange(filter.from, filter.to)
   const params = {span, units, only: filter.only}
-  return {ability, today, years, filter, directory, hasDates, byLastDay: isRangeOfLastDays(typed), asked: params}
+  return {ability, today, years, filter, directory, hasDates, asked: params}
 }
 
 async function readList(ctx: Ctx, deps: Deps, limit: number) {
-  const {ability, today, years, filter, directory, hasDates, byLastDay, asked: params} = await readRequest(ctx, deps)
+  const {ability, today, years, filter, directory, hasDates, asked: params} = await readRequest(ctx, deps)
   const {db} = deps
   const reading = {...params, may: 'read' as const}
   const after = decodeDateCursor(parseQueryParams(ctx).after ?? '')
@@ -190,7 +188,6 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
     years,
     directory,
     hasDates,
-    byLastDay,
     today,
   }
 }

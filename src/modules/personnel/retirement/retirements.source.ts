@@ -11,7 +11,7 @@ import {listRetirements, type Retirement, type RetirementQuery} from './retireme
 export const retirementsSource = (
   db: Reader,
   ability: Ability,
-  {question, directory, byLastDay}: {question: RetirementQuery; directory: UnitDirectory; byLastDay: boolean},
+  {question, directory}: {question: RetirementQuery; directory: UnitDirectory},
   t: Translate,
 ): ListSource<Retirement> => ({
   columns: [
@@ -30,12 +30,19 @@ export const retirementsSource = (
       value: (row) => row.personnelType,
       order: personnelTypes,
     },
-    // This date depends on the typed range, so the separate `year` column is for grouping.
+    // The dates of a fiscal year find its retirees by this date. The first day out of service is in the next year.
+    {
+      name: 'lastDay',
+      label: t('personnel.retirement.lastDay'),
+      kind: 'day',
+      value: ({retiresOn}) => retiresOn && addDays(retiresOn, -1),
+      sortOnly: true,
+    },
     {
       name: 'retiresOn',
-      label: t(byLastDay ? 'personnel.retirement.lastDay' : 'personnel.retirement.on'),
+      label: t('personnel.retirement.on'),
       kind: 'day',
-      value: ({retiresOn}) => retiresOn && (byLastDay ? addDays(retiresOn, -1) : retiresOn),
+      value: (row) => row.retiresOn,
       sortOnly: true,
     },
     {

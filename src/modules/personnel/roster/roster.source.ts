@@ -1,11 +1,9 @@
 // Defines how the staff list and its exported workbook can be sorted and grouped by each roster column.
-
 import {type Ability, type Translate, translator} from '#core'
 import {createObjectCache} from '#lib'
 import type {ListColumn} from '#services/lists'
 import type {Lang} from '#thai'
 import {rankedLevelNames} from '../list-columns.ts'
-import {toStoredRetirementRange} from '../retirement/retirement.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {rosterFilterValues} from './choice.ts'
 import {
@@ -29,7 +27,7 @@ const options: Partial<Record<RosterColumnName, Partial<ListColumn<RosterRowWith
   // Padding sorts position 9 before position 10.
   positionNumber: {sortOnly: true, valueLabel: (value) => value.padStart(20, '0')},
   birthDate: {sortOnly: true},
-  retiresOn: {sortOnly: true, toValueRange: toStoredRetirementRange},
+  retiresOn: {sortOnly: true},
   salary: {sortOnly: true},
 }
 

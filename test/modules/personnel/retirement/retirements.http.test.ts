@@ -58,22 +58,23 @@ test('the printed list has the rows that the page selects by date, and names the
   t.is((await head.get('/personnel/officials/retirements/print?from.retiresOn=soon')).status, 422)
 })
 
-test('a range of dates selects by the last day in service, on the page, in print and in the export', async (t) => {
+test('a range selects by the date that it names, on the page, in print, in the export and in the staff list', async (t) => {
   const {sign, deps, treasuryId} = await register(t)
   await insertTestOfficial(deps, treasuryId, {birthDate: '1980-05-01', firstName: 'สี่'})
   const head = await sign(['hr-head'])
-  for (const [from, to, name] of [
-    ['1/10/2026', '30/9/2027', 'หนึ่ง'],
-    ['1/10/2027', '30/9/2028', 'สอง'],
-    ['1/10/2027', '1/10/2027', 'หนึ่ง'],
-    ['1/1/2040', '31/12/2041', 'สี่'],
+  for (const [column, from, to, name] of [
+    ['lastDay', '1/10/2026', '30/9/2027', 'หนึ่ง'],
+    ['lastDay', '1/10/2027', '30/9/2028', 'สอง'],
+    ['retiresOn', '1/10/2027', '1/10/2027', 'หนึ่ง'],
+    ['retiresOn', '1/10/2027', '31/12/2027', 'หนึ่ง'],
+    ['retiresOn', '1/1/2040', '31/12/2041', 'สี่'],
   ]) {
-    const page = (
-      await head.getJson(`/personnel/officials/retirements?from.retiresOn=${from}&to.retiresOn=${to}`)
-    ).json()
+    const range = `from.${column}=${from}&to.${column}=${to}`
+    const page = (await head.getJson(`/personnel/officials/retirements?${range}`)).json()
     t.deepEqual(names(page), [`นาย${name} ใจดี`])
-    const staff = await head.getJson(`/personnel/officials?from.retiresOn=${from}&to.retiresOn=${to}`)
-    t.deepEqual(names(staff.json()), names(page))
+    t.is(page.notice, null)
+    const staffRange = column === 'lastDay' ? `retiresOnFrom=${from}&retiresOnTo=${to}` : range
+    t.deepEqual(names((await head.getJson(`/personnel/officials?${staffRange}`)).json()), names(page))
     t.deepEqual(names((await head.getJson(page.print)).json()), names(page))
     t.deepEqual((await downloadWorkbookAsCsv(head, page.export.href)).text.match(/นาย\S+ ใจดี/g), names(page))
   }
@@ -82,7 +83,7 @@ test('a range of dates selects by the last day in service, on the page, in print
 test('a filtered printout says its dates in words, and counts no other years', async (t) => {
   const head = await (await register(t)).sign(['hr-head'])
   const print = async (query: string) => (await head.getJson(`/personnel/officials/retirements/print?${query}`)).json()
-  t.like(await print('from.retiresOn=2026-10-01&to.retiresOn=2027-09-30'), {
+  t.like(await print('from.lastDay=2026-10-01&to.lastDay=2027-09-30'), {
     of: 'วันรับราชการวันสุดท้าย ตั้งแต่วันที่ 1 ตุลาคม พ.ศ. 2569 ถึงวันที่ 30 กันยายน พ.ศ. 2570',
     chart: null,
   })
