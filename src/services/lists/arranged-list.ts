@@ -85,7 +85,7 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
 
   function buildControls(openPanel: ReturnType<typeof findOpenPanel>) {
     const links = buildSortAndGroupMenus(view)
-    return {...links, ...buildListPanels(view, links.menus, openPanel, query)}
+    return {...links, ...buildListPanels(view, links.menus, openPanel, query, ctx.state.lang)}
   }
 
   function arrangedParts(page: ListModel, total: number): object {

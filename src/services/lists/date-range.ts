@@ -1,7 +1,7 @@
 // Limits a list to a range of dates in any of its date columns, as in `?from.dueOn=2026-10-01&to.dueOn=2026-12-31`.
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {type Day, readThaiDate} from '#thai'
+import {type Day, formatDay, type Lang, readThaiDate} from '#thai'
 import {formModel} from '#web'
 import type {ListColumn} from './list-column.ts'
 
@@ -44,18 +44,25 @@ export function isWithinBound<Row>(row: Row, {column, end, day}: DateBound<Row>)
 }
 
 /** Builds the fields of the form of date ranges: a first and a last date for each date column. */
-export function buildDateRangeFields<Row>(query: Query, columns: readonly ListColumn<Row>[], t: Translate) {
+export function buildDateRangeFields<Row>(query: Query, columns: readonly ListColumn<Row>[], t: Translate, lang: Lang) {
   const fields = listPossibleBounds(columns).map((bound) => ({
     name: dateBoundParameter(bound),
     kind: 'date' as const,
     label: bound.end === 'from' ? 'list.dateFrom' : 'list.dateTo',
     values: {column: bound.column.label},
   }))
-  const {list} = formModel({fields, submission: null}, query, parseDateBounds(query, columns).problems, t)
+  const {bounds, problems} = parseDateBounds(query, columns)
+  const typed = Object.fromEntries(
+    bounds.map((bound) => [dateBoundParameter(bound), formatDay(bound.day, lang, 'numeric')]),
+  )
+  const {list} = formModel({fields, submission: null}, {...query, ...typed}, problems, t)
   // The form says once how to write a date.
   return list.map((field) => ({...field, help: null, describedBy: field.error ? `${field.id}-error` : ''}))
 }
 
-/** Whether a query limits any date column, for a list whose default range those dates replace. */
-export const hasDateRange = (query: Query): boolean =>
-  Object.entries(query).some(([name, typed]) => isDateRangeParameter(name) && typed.trim() !== '')
+/** Whether a query has a valid range on these date columns, for a list whose default range such dates replace. */
+export function hasDateRange(query: Query, names: readonly string[]): boolean {
+  const columns = names.map((name) => ({name, label: '', kind: 'day' as const, value: () => null}))
+  const {bounds, problems} = parseDateBounds(query, columns)
+  return bounds.length > 0 && problems.length === 0
+}

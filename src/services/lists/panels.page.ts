@@ -1,5 +1,6 @@
 // The panels above a list that count and sort it, and that limit its dates (partial `list/arrange`). Like the filters,
 // they are fetched on demand, because few readers open them. Their address is the list's own with `panel` added.
+import type {Lang} from '#thai'
 import {withQuery} from '#web'
 import type {buildSortAndGroupMenus, SortAndGroupContext} from './arrangement.page.ts'
 import type {ListQueryParameters} from './arrangement.ts'
@@ -20,12 +21,13 @@ export function buildListPanels<Row>(
   menus: Menus,
   open: ReturnType<typeof findOpenPanel>,
   query: ListQueryParameters,
+  lang: Lang,
 ) {
   const linkToPanel = (name: typeof open) => withQuery(linkTo({}), {[panelParameter]: name})
   function buildDatesForm() {
     const [action, others] = linkTo({dateBounds: []}).split('?')
     const keep = [...new URLSearchParams(others)].map(([name, value]) => ({name, value}))
-    return {action, keep, fields: buildDateRangeFields(query, source.columns, t)}
+    return {action, keep, fields: buildDateRangeFields(query, source.columns, t, lang)}
   }
   const last = menus.at(-1)
   const hasDates = source.columns.some(({kind}) => kind === 'day')

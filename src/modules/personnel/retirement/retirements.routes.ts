@@ -160,7 +160,7 @@ async function readRequest(ctx: Ctx, deps: Deps) {
   const filter = readRetirementFilter(parseQueryParams(ctx), years)
   const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
-  const hasDates = hasDateRange(parseQueryParams(ctx))
+  const hasDates = hasDateRange(parseQueryParams(ctx), ['lastDay', 'retiresOn'])
   // Typed dates replace the default of ten years. The list's source then selects the rows within them.
   const span =
     hasDates && coversAllYears(filter, years) ? allRetirementDates : retirementDateRange(filter.from, filter.to)

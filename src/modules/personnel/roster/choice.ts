@@ -3,7 +3,6 @@
 import type {Ability, Translate} from '#core'
 import type {Problem} from '#lib'
 import {type ColumnValue, hiddenValue} from '#services/lists'
-import {addDays} from '#thai'
 import {field, type Input, type Option, parseFields} from '#web'
 import {optionalText} from '#web/fields'
 import {createDegreeMatcher} from '../entry/degree-search.ts'
@@ -113,16 +112,6 @@ export const toRosterQueryParams = <Options extends Pick<RosterOptionsInput, 'co
 type Filter = {name: RosterColumnName; passes(value: ColumnValue, row: RosterRow): boolean}
 
 /**
- * Converts the user's date range to a range of stored retirement dates. An official's last day is 30 September, but the
- * stored date is 1 October. The range is shifted by one day, so that searching a fiscal year finds that year's
- * retirees. A range that already ends on 1 October is not shifted.
- */
-function retirementRange({retiresOnFrom: from, retiresOnTo: to}: RosterOptionsInput) {
-  if (to?.endsWith('-10-01')) return {from, to}
-  return {from: from && addDays(from, 1), to: to && addDays(to, 1)}
-}
-
-/**
  * Builds the row filters of a roster. A value hidden from the user matches no filter, because a match would reveal it.
  */
 export function buildRosterFilters(choice: RosterOptionsInput): Filter[] {
@@ -130,11 +119,11 @@ export function buildRosterFilters(choice: RosterOptionsInput): Filter[] {
     .filter((name) => choice[name] !== null && choice[name] !== allStatusesFilterValue)
     .map((name) => ({name, passes: (value: ColumnValue) => (value ?? unrecordedFilterValue) === choice[name]}))
   const between = rosterRangeFilters.flatMap((name) => {
-    const {from, to} =
-      name === 'retiresOn' ? retirementRange(choice) : {from: choice[`${name}From`], to: choice[`${name}To`]}
+    const from = choice[`${name}From`]
+    const to = choice[`${name}To`]
     const passes = (value: ColumnValue) =>
       value !== null && value !== hiddenValue && value >= (from ?? value) && value <= (to ?? value)
-    return from === null && to === null ? [] : {name, passes}
+    return from === null && to === null ? [] : {name: name === 'retiresOn' ? ('lastDay' as const) : name, passes}
   })
   const before = rosterBeforeFilters.flatMap(({name, column}): Filter[] => {
     const day = choice[name]

@@ -1,7 +1,7 @@
 // The columns of a roster: who may read each, and its value for an official on a day.
 import {type Ability, isPermittedInNamedUnit, type Translate} from '#core'
 import {type ColumnValue, hiddenValue} from '#services/lists'
-import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {formatHighestEducation, getHighestEducationLevel} from '../entry/education.ts'
 import type {PersonnelEntry} from '../entry/entry.ts'
 import {civilServant, formatPositionLevel} from '../official/official.ts'
@@ -76,6 +76,11 @@ function retirementOf(row: RosterRow, {breaks, day}: RosterCellContext): Day | n
   return (findOngoingServiceBreak(breaks(row))?.from ?? day) < row.retiresOn ? null : row.retiresOn
 }
 
+function lastDayOf(row: RosterRow, facts: RosterCellContext): Day | null {
+  const day = retirementOf(row, facts)
+  return day && addDays(day, -1)
+}
+
 /**
  * Returns the fiscal year in which an official retires. As on the retirements page, this is the year that contains the
  * last day in service.
@@ -125,6 +130,7 @@ const declared = {
   positionSince: {...ofDetails('positionSince'), as: 'day'},
   levelSince: {field: 'positionSince', needs: 'postings', as: 'day', of: levelSinceOf},
   retiresOn: {field: 'retiresOn', needs: 'breaks', as: 'day', of: retirementOf},
+  lastDay: {field: 'retiresOn', needs: 'breaks', as: 'day', of: lastDayOf},
   retirementYear: {field: 'retiresOn', needs: 'breaks', of: retirementYearOf},
   educationLevel: {
     field: 'education',

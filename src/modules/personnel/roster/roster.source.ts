@@ -28,6 +28,7 @@ const options: Partial<Record<RosterColumnName, Partial<ListColumn<RosterRowWith
   positionNumber: {sortOnly: true, valueLabel: (value) => value.padStart(20, '0')},
   birthDate: {sortOnly: true},
   retiresOn: {sortOnly: true},
+  lastDay: {sortOnly: true},
   salary: {sortOnly: true},
 }
 

@@ -73,11 +73,19 @@ test('a range selects by the date that it names, on the page, in print, in the e
     const page = (await head.getJson(`/personnel/officials/retirements?${range}`)).json()
     t.deepEqual(names(page), [`นาย${name} ใจดี`])
     t.is(page.notice, null)
-    const staffRange = column === 'lastDay' ? `retiresOnFrom=${from}&retiresOnTo=${to}` : range
-    t.deepEqual(names((await head.getJson(`/personnel/officials?${staffRange}`)).json()), names(page))
+    t.deepEqual(names((await head.getJson(`/personnel/officials?${range}`)).json()), names(page))
     t.deepEqual(names((await head.getJson(page.print)).json()), names(page))
     t.deepEqual((await downloadWorkbookAsCsv(head, page.export.href)).text.match(/นาย\S+ ใจดี/g), names(page))
   }
+})
+
+test('a refused date leaves the count of the ten years, and an accepted one is shown again as Thai users type it', async (t) => {
+  const {sign, deps, treasuryId} = await register(t)
+  await insertTestOfficial(deps, treasuryId, {birthDate: '1980-05-01', firstName: 'สี่'})
+  const head = await sign(['hr-head'])
+  const path = '/personnel/officials/retirements'
+  t.regex((await head.get(`${path}?from.lastDay=31/9/2570`)).text, /2570–2579 จำนวน 2 คน/)
+  t.regex((await head.get(`${path}?from.lastDay=2026-10-01&panel=dates`)).text, /value="0?1\/10\/2569"/)
 })
 
 test('a filtered printout says its dates in words, and counts no other years', async (t) => {

@@ -178,7 +178,7 @@ function quickFilters(offered: string[], today: Day, t: Translate) {
     {
       column: 'retiresOn',
       label: t('roster.question.retiring', {first, last}),
-      query: {retiresOnFrom: fiscalYearStart(first), retiresOnTo: fiscalYearEnd(last), sort: 'retirementYear'},
+      query: {'from.lastDay': fiscalYearStart(first), 'to.lastDay': fiscalYearEnd(last), sort: 'retirementYear'},
     },
     {column: 'positionSince', label: t('roster.question.longestInPost'), query: {sort: 'positionSince'}},
     {column: 'status', label: t('roster.question.studying'), query: {status: studyLeaveStatus}},

@@ -40,7 +40,8 @@ test('filtering retirement dates by a fiscal year finds officials who retire at 
     namesAt(hr, `${staff}?status=all&retiresOnFrom=${from}&retiresOnTo=${to}`)
   t.deepEqual(await retiring('1/10/2569', '30/9/2570'), ['กมล'])
   t.deepEqual(await retiring('1/10/2570', '30/9/2571'), ['ขจร'])
-  t.deepEqual(await retiring('1/10/2570', '1/10/2570'), ['กมล'])
+  t.deepEqual(await retiring('30/9/2570', '30/9/2570'), ['กมล'])
+  t.deepEqual(await retiring('1/10/2570', '1/10/2571'), ['ขจร'])
   const {counts} = await json(hr, `${staff}?status=in-service&countBy=retirementYear`)
   t.like(counts.lines, [
     {label: '2570', count: 1},
