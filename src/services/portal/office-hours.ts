@@ -18,16 +18,18 @@ export function calculateOfficialReceiptDate(day: Day, time: string, closesAt: s
 
 /**
  * Returns the first date on which the office could act on a submission. That precedes the official date of receipt if the
- * submission arrived outside office hours.
+ * submission arrived outside office hours. It is never after `today`, which need not be the day of `recordedAt` in the demo.
  */
 export function getArrivalDate(
   {receivedOn, recordedAt}: {receivedOn: Day; recordedAt: string},
   calendar: Calendar,
+  today: Day,
 ): Day {
   const recordedOn = bangkokDay(recordedAt)
   const isDeferred =
     recordedOn < receivedOn && receivedOn <= calculateOfficialReceiptDate(recordedOn, '24:00', '24:00', calendar)
-  return isDeferred ? recordedOn : receivedOn
+  const arrivedOn = isDeferred ? recordedOn : receivedOn
+  return arrivedOn < today ? arrivedOn : today
 }
 
 /** Returns the official date of receipt for a submission that arrives now. */

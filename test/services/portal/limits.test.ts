@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as fc from 'fast-check'
-import {calculateOfficialReceiptDate} from '#services/portal/office-hours.ts'
+import {calculateOfficialReceiptDate, getArrivalDate} from '#services/portal/office-hours.ts'
 import {createRateLimiter} from '#services/portal/rate-limiter.ts'
 import {buildDefaultHolidayCalendar} from '#thai'
 
@@ -34,4 +34,12 @@ test('the rate limiter allows exactly the requests that a token bucket would', a
     }),
     {seed: 55, numRuns: 50},
   )
+})
+
+test('the office can act on a submission from the evening on which it arrived', (t) => {
+  const arrival = (recordedAt: string, today: string) =>
+    getArrivalDate({receivedOn: '2027-01-18', recordedAt}, buildDefaultHolidayCalendar(), today)
+  t.is(arrival('2027-01-15T12:00:00.000Z', '2027-01-20'), '2027-01-15')
+  t.is(arrival('2027-01-19T03:00:00.000Z', '2027-01-20'), '2027-01-18', 'it was entered a day late')
+  t.is(arrival('2027-01-09T12:00:00.000Z', '2027-01-15'), '2027-01-15', 'the demo has a fixed date and the real time')
 })

@@ -16,9 +16,9 @@ export const matterDateOrder = defineInvariant({
   correctedBy: 'edit',
   touchedBy: mattersOfChangedReferrals,
   load: loadMatterDates,
-  check(matter: MatterDates) {
+  check(matter: MatterDates, today: Day) {
     const receipt = {
-      day: getArrivalDate(matter, matter.calendar),
+      day: getArrivalDate(matter, matter.calendar, today),
       label: 'matter.field.receivedOn',
       fields: ['receivedOn'],
     }

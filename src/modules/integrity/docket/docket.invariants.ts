@@ -28,10 +28,10 @@ const kindsIndependentOfReceipt: DocketStep['kind'][] = [
   'committee-answered',
 ]
 
-function checkAfterReceipt({docket, calendar}: DatedDossier, {id, kind, onDay}: DocketStep): Violation[] {
+function checkAfterReceipt({docket, calendar}: DatedDossier, {id, kind, onDay}: DocketStep, today: Day): Violation[] {
   if (kindsIndependentOfReceipt.includes(kind)) return []
   return listStepsOutOfOrder(
-    {day: getArrivalDate(docket, calendar), label: 'docket.field.receivedOn', fields: ['receivedOn']},
+    {day: getArrivalDate(docket, calendar, today), label: 'docket.field.receivedOn', fields: ['receivedOn']},
     {id, day: onDay, label: `docket.step.${kind}`, fields: ['onDay', 'signedOn']},
   )
 }
@@ -71,12 +71,12 @@ export const docketDateOrder = defineInvariant({
     const dossiers = await loadDossiers(db, await listUndestroyedDockets(db, ids))
     return dossiers.map((dossier) => ({...dossier, id: dossier.docket.id, calendar}))
   },
-  check: (dossier: DatedDossier) =>
+  check: (dossier: DatedDossier, today: Day) =>
     dossier.steps.flatMap((step) => [
       ...(step.kind === 'taken-over' || step.kind === 'grievance-filed'
         ? listOriginViolations({...step.details, receivedOn: dossier.docket.receivedOn})
         : []),
-      ...checkAfterReceipt(dossier, step),
+      ...checkAfterReceipt(dossier, step, today),
       ...checkAfterPrerequisite(dossier, step),
     ]),
 })
