@@ -49,6 +49,9 @@ const keepers = /^(chief-auditor|hr-head|centre-head|secretary|control-secretary
 
 async function crawlExample(t: ExecutionContext) {
   const deps = await createSeededTestDeps(t, exampleProvince)
+  // Time passes more slowly, because some forms need a sign-in within the last ten minutes.
+  const begun = Date.now()
+  deps.clock.now = () => new Date(begun + (Date.now() - begun) / 5).toISOString()
   // The first download of a copy of personal data changes its request. The crawler would otherwise make that download,
   // and the forms of the request that it had collected until then would be out of date.
   await deps.db.updateTable('dataRequest').set({copiedOn: deps.clock.today()}).where('state', '=', 'granted').execute()
@@ -131,7 +134,7 @@ onceOf(test)(
   'every form in the example renders its required fields and shows errors, and no page hides a value of zero',
   async (t) => {
     // On a slow machine this test comes close to the ten minutes that AVA waits for a result.
-    t.timeout(20 * 60_000)
+    t.timeout(30 * 60_000)
     const {deps, figures, declared, forms} = await crawlExample(t)
     const routeOf = createRouteMatcher([...declared.keys()])
     const wrong = new Set<string>()
