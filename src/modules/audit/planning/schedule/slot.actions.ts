@@ -132,7 +132,7 @@ export async function moveSlot(
 
 /**
  * Lists the team's other slots that must move when the slot `moved` gets new dates. Only earlier slots and days
- * already worked stay in place.
+ * already worked stay in place. Until the agency is notified, later slots stay too.
  */
 export async function listSlotsThatMoveTogether(
   {db, today}: {db: Reader; today: Day},
@@ -142,7 +142,8 @@ export async function listSlotsThatMoveTogether(
   const team = (await listTeamMembersFromDate(db, id, today)).map(({officialId}) => officialId)
   const lastDayOf = await loadLastServiceDayLookup(db, team)
   return (await listEngagementSlots(db, {id, notifiedOn}, today)).filter((row) => {
-    const stays = row.toDay < moved.fromDay || (startedOn !== null && row.fromDay < today)
+    const isApart = row.toDay < moved.fromDay || (notifiedOn === null && row.fromDay > moved.toDay)
+    const stays = isApart || (startedOn !== null && row.fromDay < today)
     const isMember =
       team.includes(row.officialId) && !isAfterLastServiceDay(lastDayOf(row.officialId, unitId), row.fromDay)
     return row.id !== moved.id && !stays && isMember
