@@ -32,6 +32,8 @@ export function checkCopies(deps: Deps): Check {
   const {db} = deps
   const earlier = new Map<string, {isOpen: boolean; isEdited: boolean; value: unknown}>()
   async function check(texts: ProposedTexts, row: {id: string}, path: string): Promise<string[]> {
+    // The letters of a petition that was handed over to HR are hidden, and their source is erased.
+    if (Reflect.get(row, 'hidden') === 1) return []
     const isOpen = texts.isOpen(row as never)
     const isOwnForm = path.includes(row.id) || /^\/(decisions|signatures)\//.test(path)
     if (!isOpen && (await listBases(db, texts.name, [row.id])).length === 0) return []

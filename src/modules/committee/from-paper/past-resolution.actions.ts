@@ -88,6 +88,8 @@ export async function removeResolutionFromPaper(tx: Tx, resolution: ResolutionTa
   await removeResolutionWithTasks(tx, resolution, reason)
   await deleteItemNotes(tx.db, itemId)
   await agendaItems.remove(tx, await agendaItems.locked(tx, itemId, null), 'withdrawn', {reason})
+  // A secret follow-up of the removed item is now hidden from members, because its recusals are unknown.
+  await invalidateAllAbilities(tx)
 }
 
 type ResolutionCorrection = {title: string; text: string; remove: boolean; reason: string; version: number}

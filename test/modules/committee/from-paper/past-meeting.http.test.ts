@@ -9,6 +9,7 @@ import {
 import {postWithCurrentVersion} from '../../../support/modules/performance/appraisals.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
+import {checkAccess} from '../../../tools/corrections/checks.ts'
 
 const minutes = {
   number: '3',
@@ -141,6 +142,20 @@ test('withdrawing a past meeting removes its tasks, compliance results and agend
     text: 'เพื่อทราบ',
   })
   t.regex((await secretary.post(`${again}/withdrawal`, {reason, version: '1'})).text, /มีหนังสือแจ้งมติแล้ว/)
+})
+
+test('withdrawing a secret past meeting renews the members’ permissions', async (t) => {
+  const {deps, secretary, recorded} = await office(t)
+  const past = await recorded({'who-1': '', 'dueOn-1': ''})
+  await postWithCurrentVersion(t, secretary, `${past}/secrecy`, {secret: 'yes', reason})
+  const accounts = await deps.db.selectFrom('account').select('accountName').execute()
+  const listOutdated = checkAccess(
+    deps,
+    accounts.map(({accountName}) => accountName),
+  )
+  t.deepEqual(await listOutdated(''), [])
+  await postWithCurrentVersion(t, secretary, `${past}/withdrawal`, {reason})
+  t.deepEqual(await listOutdated(''), [])
 })
 
 test('a task’s answer can be recorded from a letter and withdrawn, and the task can be removed', async (t) => {
