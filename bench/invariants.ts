@@ -7,6 +7,7 @@ import {withDeps} from '#app/cli/command.ts'
 import {findAllViolations, transact} from '#core'
 import {writeWorkbook} from '#lib/sheets'
 import {importOfficials, parseUnitsCsv, seedUnits} from '#modules/personnel'
+import {changeSetting} from '#services/settings'
 import {exampleUnits, generatedHeadings, generateOfficials} from './officials-generator.ts'
 import {median, reportBenchmark, reportDuration} from './ratio.ts'
 
@@ -36,6 +37,8 @@ async function measure(isChecked: boolean): Promise<number[]> {
     return await withDeps(async (all, caller) => {
       const deps = isChecked ? all : {...all, invariants: []}
       await transact(deps, caller, (tx) => seedUnits(tx, units))
+      const limit = {value: count, from: null, to: null, reason: 'benchmark', version: 0}
+      await transact(deps, caller, (tx) => changeSetting(tx, 'imports.movedRows', limit))
       const imports = await Array.fromAsync(workbooks, (bytes) =>
         measureProcessorMs(async () => {
           const {created, changed} = await importOfficials(deps, caller, bytes, {alone: true})
