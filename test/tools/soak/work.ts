@@ -160,7 +160,8 @@ export async function createSoakWorkloads(
     const {committeeId, members} = await arrange(async (within, made) => {
       const committeeId = await insertTestCommittee(within, unitId, {name: newId()})
       made('Committee', committeeId)
-      const seat = (capacity: string) => insertTestMember(within, committeeId, {capacity, toDay: daysAgo(-100)})
+      const seat = (capacity: string, at: number) =>
+        insertTestMember(within, committeeId, {capacity, name: `กรรมการ คนที่${at + 1}`, toDay: daysAgo(-100)})
       return {committeeId, members: await Array.fromAsync(['chair', 'elected', 'elected'], seat)}
     })
     const meeting = await secretary.save('/meetings', {
