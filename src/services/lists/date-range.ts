@@ -60,7 +60,7 @@ export function buildDateRangeFields<Row>(query: Query, columns: readonly ListCo
   return list.map((field) => ({...field, help: null, describedBy: field.error ? `${field.id}-error` : ''}))
 }
 
-/** Whether a query has a valid range on these date columns, for a list whose default range such dates replace. */
+/** Whether the query limits at least one of these date columns, and all its dates for them are valid. */
 export function hasDateRange(query: Query, names: readonly string[]): boolean {
   const columns = names.map((name) => ({name, label: '', kind: 'day' as const, value: () => null}))
   const {bounds, problems} = parseDateBounds(query, columns)

@@ -18,7 +18,8 @@ export function calculateOfficialReceiptDate(day: Day, time: string, closesAt: s
 
 /**
  * Returns the first date on which the office could act on a submission. That precedes the official date of receipt if the
- * submission arrived outside office hours. It is never after `today`, which need not be the day of `recordedAt` in the demo.
+ * submission arrived outside office hours.
+ * The result is never after `today`, because the demo fixes `today` while `recordedAt` is the real time.
  */
 export function getArrivalDate(
   {receivedOn, recordedAt}: {receivedOn: Day; recordedAt: string},

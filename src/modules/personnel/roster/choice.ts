@@ -123,6 +123,7 @@ export function buildRosterFilters(choice: RosterOptionsInput): Filter[] {
     const to = choice[`${name}To`]
     const passes = (value: ColumnValue) =>
       value !== null && value !== hiddenValue && value >= (from ?? value) && value <= (to ?? value)
+    // `retiresOnFrom` and `retiresOnTo` select by the last day in service.
     return from === null && to === null ? [] : {name: name === 'retiresOn' ? ('lastDay' as const) : name, passes}
   })
   const before = rosterBeforeFilters.flatMap(({name, column}): Filter[] => {
