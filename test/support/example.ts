@@ -1,6 +1,6 @@
 // The example province, for tests that need many records.
 
-import {copyFileSync} from 'node:fs'
+import {copyFileSync, rmSync} from 'node:fs'
 import {type Deps, openDatabase} from '#core'
 import {seedExampleProvince} from '#example'
 import {seedProvince} from '#example/province.ts'
@@ -9,6 +9,7 @@ import {freshDatabaseUrl} from './database.ts'
 import {copyFileIntoServer} from './databases/servers/copy-into-server.ts'
 import {loadPrebuiltExampleDatabase} from './example/example-image.ts'
 import type {TrailGaps} from './history/trail-gaps.ts'
+import {isWindows} from './system/folder.ts'
 
 export type DatabaseSeeder = (deps: Deps) => Promise<void>
 
@@ -37,7 +38,11 @@ export async function createSeededTestDeps(
     else await copyFileIntoServer(url, image)
   }
   const db = openDatabase(url)
-  t.teardown(() => db.destroy())
+  t.teardown(async () => {
+    await db.destroy()
+    // The copies are kept in memory, where those of one run would take gigabytes.
+    if (url.startsWith('sqlite:') && !isWindows) rmSync(url.slice('sqlite:'.length), {force: true})
+  })
   const deps = depsWithDatabase(db, {...options, keys: exampleEncryptionKeys})
   if (!isKept) await seed(deps)
   return deps
