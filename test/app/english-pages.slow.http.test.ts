@@ -4,6 +4,7 @@ import {demoPeople} from '#example/people.ts'
 import {type CrawledRoute, crawlPages, type PageFetcher} from '../browser/walk.ts'
 import {type Client, serve} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
+import {findBuddhistYears, findYearFieldsWithoutEra} from '../support/pages/buddhist-years.ts'
 import {unescapeTemplateHtml} from '../support/pages/html.ts'
 import {createPageNameCheck} from '../support/pages/page-names.ts'
 import {listThaiInWorkbook, listThaiOnPage} from '../support/pages/thai-remains.ts'
@@ -18,12 +19,13 @@ const fetcherOf = (client: Client): PageFetcher => ({
 })
 
 async function crawl(t: ExecutionContext) {
-  t.timeout(600_000)
+  t.timeout(1_800_000)
   const deps = await createSeededTestDeps(t, exampleProvince, {demoLang: 'en'})
   disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const names = createPageNameCheck()
   const thai: string[] = []
+  const years = new Map<string, string>()
   const visits = new Map<string, number>()
   const workbooks = new Set<string>()
   /** Every account opens Today. Other routes are opened a few times in all, because records and roles differ. */
@@ -37,6 +39,9 @@ async function crawl(t: ExecutionContext) {
     for await (const {address, pattern, status, html} of crawlPages(fetcherOf(client), deps, 'en', maxPagesOf)) {
       if (status >= 500) thai.push(`${address}: status ${status}`)
       thai.push(...listThaiOnPage(pattern, html))
+      if (!html.includes('class="sheet-page'))
+        for (const text of [...findBuddhistYears(html), ...findYearFieldsWithoutEra(html)])
+          years.set(`${pattern}: ${text}`, address)
       await names.check({account, client, lang: 'en'}, pattern, html)
       if (pattern === '/' || !visits.has(pattern)) {
         const {text} = await client.get(address.replace('lang=en', 'lang=th'))
@@ -50,7 +55,7 @@ async function crawl(t: ExecutionContext) {
       }
     }
   }
-  return {thai: [...new Set(thai)], names: names.listProblems(), routes: visits.size, workbooks: workbooks.size}
+  return {thai: [...new Set(thai)], years, names: names.listProblems(), routes: visits.size, workbooks: workbooks.size}
 }
 
 let crawled: ReturnType<typeof crawl> | undefined
@@ -60,6 +65,12 @@ test.serial('English pages and exports show no Thai that Mukda wrote itself', as
   const {thai, routes, workbooks} = await crawled
   t.true(routes > 400 && workbooks > 20, `${routes} routes, ${workbooks} workbooks`)
   t.is(thai.join('\n'), '')
+})
+
+test.serial('English pages show no Buddhist Era date or bare year, and a field for a year names its era', async (t) => {
+  crawled ??= crawl(t)
+  const {years} = await crawled
+  t.is([...years].map(([problem, address]) => `${problem} (${address})`).join('\n'), '')
 })
 
 test.serial('every menu entry and breadcrumb has the title of the page that it opens, in both languages', async (t) => {

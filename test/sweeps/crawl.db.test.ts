@@ -2,14 +2,12 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
-import {crawlPages, type PageFetcher} from '../browser/walk.ts'
 import {type Client, serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {downloadPdfPages} from '../support/formats/pdf.ts'
 import {readWordXml} from '../support/formats/word.ts'
 import {downloadWorkbookAsCsv} from '../support/modules/integrity/traces.ts'
-import {findBuddhistYears, findYearFieldsWithoutEra} from '../support/pages/buddhist-years.ts'
 import {signedInClient} from '../support/people.ts'
 import {accessByRoute, isAccountAllowed, type TestAccountName} from '../support/permissions/addresses.ts'
 import {disablePermissionReplay} from '../support/permissions/replay.ts'
@@ -232,39 +230,5 @@ afterCrawl(
     }
     const packs = visits.filter(({path, found}) => path.endsWith('/pack.pdf') && found.length > 0)
     t.true(new Set(packs.map(({path}) => path)).size > 1, 'the item’s pack is searched too, and that with its minutes')
-  },
-)
-
-const fetcherOf = (client: Client): PageFetcher => ({
-  async get(address) {
-    const {status, headers, text} = await client.get(address)
-    return {status: () => status, headers: () => Object.fromEntries(headers), text: async () => text}
-  },
-})
-
-/** Between them, these accounts reach the pages of all modules. */
-const englishReaders = ['hr-head', 'chief-auditor', 'governor', 'centre-head', 'admin', 'official']
-
-onceOf(test)(
-  'English pages show no Buddhist Era date or bare year, and a field for a year names its era',
-  async (t) => {
-    const deps = await createSeededTestDeps(t, exampleProvince)
-    disablePermissionReplay(deps)
-    const nobody = await serve(t, deps)
-    const opened = new Set<string>()
-    const problems = new Map<string, string>()
-    for (const account of englishReaders) {
-      const client = await signedInClient(deps, nobody, account)
-      const pages = crawlPages(fetcherOf(client), deps, 'en', ({path}) => (path.startsWith('/help') ? 0 : 1))
-      for await (const {address, pattern, html} of pages) {
-        opened.add(pattern)
-        if (html.includes('class="sheet-page')) continue
-        for (const text of [...findBuddhistYears(html), ...findYearFieldsWithoutEra(html)])
-          problems.set(`${pattern}: ${text}`, address)
-      }
-    }
-    t.true(opened.size > 400, `${opened.size} routes`)
-    for (const [problem, address] of problems) t.log(`${problem} (${address})`)
-    t.is(problems.size, 0)
   },
 )

@@ -46,7 +46,7 @@ test('every rule without a deadline has a test case that violates it or, if Mukd
 
 test('every file in test/sweeps/duties/rows has a test file that runs it', (t) => {
   t.deepEqual(
-    files.filter((file) => !existsSync(new URL(file.replace('.ts', '.http.test.ts'), import.meta.url))),
+    files.filter((file) => !existsSync(new URL(file.replace('.ts', '.slow.http.test.ts'), import.meta.url))),
     [],
   )
 })

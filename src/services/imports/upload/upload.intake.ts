@@ -11,7 +11,7 @@
 // - Grant `read` on `SentTable`, and `read` and `edit` on `TableAnswer`, so that the office can keep its answers.
 // - To open the import to programs, declare it with `importOperation` or `previewedImportOperations`.
 // - Add the import to `test/support/services/import-facts.ts`, `test/support/formats/table-forms.ts` and
-//   `test/services/imports/every-import.db.test.ts`.
+//   `test/services/imports/every-import.slow.db.test.ts`.
 
 import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'
