@@ -63,6 +63,7 @@ export type AgendaChangeTable = CommitteeRecordMetadataColumns & {
     | 'added'
     | 'changed'
     | 'reworded'
+    | 'parties'
     | 'withdrawn'
     | 'givenUp'
     | 'givenUpInRoom'

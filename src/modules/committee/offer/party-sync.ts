@@ -4,7 +4,7 @@ import {type Deps, type Listener, type Tx, transact} from '#core'
 import {pluckIds} from '#lib'
 import type {AffectedPerson, AgendaProposalKind} from '#services/agenda-offers'
 import type {JobRunner} from '#services/jobs'
-import {joinPartyNames} from '../agenda/agenda-item.actions.ts'
+import {joinPartyNames, recordAgendaChange} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAgendaItemParties, setAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {changesItemParties, syncUndecidedRecusals} from '../agenda/recusal.listener.ts'
@@ -50,7 +50,7 @@ async function syncOfferedParties(tx: Tx, kind: AgendaProposalKind, {subject, su
     const stayingKeys = collectKeys(staying)
     const added = people.filter((person) => !stayingKeys.has(personKey(person)))
     if (added.length > 0 || staying.length < before.length)
-      await changeParties(tx, item, before, [...staying, ...added])
+      await changeParties(tx, item, before, [...staying, ...added], outdated.length > 0)
   }
   if (outdated.length > 0) await invalidateCommitteeAbilities(tx)
   return outdated.length > 0
@@ -61,8 +61,12 @@ async function changeParties(
   {id, heldOn}: AgendaItemTable & {heldOn: string},
   before: readonly AffectedPerson[],
   after: readonly AffectedPerson[],
+  hasRecordChanged: boolean,
 ): Promise<void> {
   const item = await agendaItems.locked(tx, id, null)
+  // This precedes the lifting of recusals, so that somebody who is no longer concerned does not see it.
+  if (hasRecordChanged && item.toldOn !== null)
+    await recordAgendaChange(tx, item, {kind: 'parties', titleBefore: null, titleAfter: item.title, isAutomatic: true})
   await setAgendaItemParties(tx.db, id, after)
   const payload = {before: {parties: joinPartyNames(before)}, after: {parties: joinPartyNames(after)}}
   await agendaItems.change(tx, item, {}, 'changed', payload)

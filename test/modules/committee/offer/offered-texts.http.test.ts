@@ -92,8 +92,28 @@ test('a sent item stays until its secretary takes the order’s change, of which
   t.regex(await edit(), /^422/)
   t.is(await edit({'difference:background': 'take'}), 'saved')
   t.regex(await background(), /จำนวน 2 ราย/)
-  t.deepEqual(await deps.db.selectFrom('agendaChange').select('kind').execute(), [{kind: 'reworded'}])
+  t.deepEqual(await deps.db.selectFrom('agendaChange').select('kind').orderBy('id').execute(), [
+    {kind: 'parties'},
+    {kind: 'reworded'},
+  ])
   t.is(await findTask(), undefined)
+})
+
+test('the secretary and the members are told when a person is replaced in an order that they were sent', async (t) => {
+  const {deps, hr, unitId, order, secretary, members, item, send} = await placedOrder(t)
+  async function replace(firstName: string) {
+    const {id} = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
+    const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+    await postAcceptedForm(t, hr, `${order}/lines/${id}/removal`, {version: String(version)})
+    const officialId = await insertTestOfficial(deps, unitId, {firstName})
+    await postAcceptedForm(t, hr, `${order}/lines`, {officialId, toSalary: '30,000', unusualConfirmed: 'yes'})
+  }
+  await replace('สอง')
+  await send()
+  t.is(await findTodayTaskLinkingTo(secretary, item), '')
+  await replace('สาม')
+  for (const client of [secretary, members[0]!.client])
+    t.regex(await findTodayTaskLinkingTo(client, item), /เปลี่ยนรายชื่อผู้เกี่ยวข้อง/)
 })
 
 test('the secretary is told plainly that a discarded order has left an agenda that was sent', async (t) => {
