@@ -2,7 +2,9 @@
 import type {Day} from '#thai'
 import {type AsOfAndKnownDates, listEntriesAsOf, type PersonnelEntry} from './entry.ts'
 
-export type OfficialNameParts = {title: string; firstName: string; surname: string}
+export const officialNameParts = ['title', 'firstName', 'surname'] as const
+
+export type OfficialNameParts = Record<(typeof officialNameParts)[number], string>
 
 const newName = ({details}: PersonnelEntry): OfficialNameParts => ({
   title: String(details.newTitle),

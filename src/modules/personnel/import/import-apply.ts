@@ -36,8 +36,11 @@ async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Pro
   const tooMany = await findExceededImportChangeLimit(tx, importId)
   if (tooMany) throw buildPersonnelOrderRequiredError(tooMany)
   const directory = await loadImportUnitLookup(tx.db, tx.ability)
-  const {manner, since} = run.payload
-  const timing: ChangeTiming = manner === 'correction' ? {manner} : {manner: 'change', since: String(since ?? tx.today)}
+  const {manner, since, correctsNames} = run.payload
+  const timing: ChangeTiming =
+    manner === 'correction'
+      ? {manner}
+      : {manner: 'change', since: String(since ?? tx.today), correctsNames: correctsNames === true}
   const touched: ConflictingImportRow[] = []
   let done = 0
   await withDeferredOfficialIndexes(tx.db, row.created, async () => {

@@ -1,6 +1,7 @@
 // Saves the new and changed officials of a personnel import, and records their audit events. Used by both the web
 // import and the command line.
 import {awaitPipelinedStatements, type NewEvent, type Tx, type Writer, withDeferredIndexes} from '#core'
+import {recordNameChanges} from '../entry/name-change.actions.ts'
 import {
   type ChangeTiming,
   changeOfficials,
@@ -46,9 +47,12 @@ export async function writeImportBatch(
       before: pickChangedValues(changes, 'before'),
       after: {...pickChangedValues(changes, 'after'), ...toLoggedDate(changes, timing), importId},
     })
+  const formerNames =
+    timing.manner === 'change' && !timing.correctsNames ? await recordNameChanges(tx, changed, timing.since) : null
+  const renamed = changed.map((change) => ({...change, formerNames: formerNames?.get(change.row.id)}))
   const written = async () => {
     await insertOfficials(tx.db, created, tx)
-    await changeOfficials(tx.db, changed, tx, timing)
+    await changeOfficials(tx.db, renamed, tx, timing)
   }
   await awaitPipelinedStatements([written(), tx.flush()])
 }

@@ -1,9 +1,10 @@
 // Undoes an import: removes the officials it added and restores the officials it changed, provided that no one has
 // changed them since.
-import {can, type Deps, type Tx, transact} from '#core'
+import {can, type Deps, type Tx, transact, translator} from '#core'
 import {conflict, pluckIds, Refusal} from '#lib'
 import {officialsWithAccount} from '#services/accounts'
 import type {JobResult, JobRun} from '#services/jobs'
+import {removeNameChanges} from '../entry/name-change.actions.ts'
 import {lockOfficials} from '../official/official-batch.store.ts'
 import {type OfficialRow, pickOfficialValues} from '../official/official-row.ts'
 import {personnelImports, selectConflictingImportRows, selectImportRows} from './import.store.ts'
@@ -112,7 +113,10 @@ async function restoreAll(
       after: {...pickChangedValues(changes, 'before'), importId},
     })
   }
-  await restoreOfficials(tx.db, restored, {since: appliedAt, now: tx.now})
+  const reason = translator('th')('import.undoneReason')
+  const formerNames = await removeNameChanges(tx, restored, {addedAt: appliedAt, reason})
+  const renamed = restored.map((each) => ({...each, formerNames: formerNames.get(each.row.id)}))
+  await restoreOfficials(tx.db, renamed, {since: appliedAt, now: tx.now})
 }
 
 const buildReversalEvent = (subjectId: string, unitId: string) => ({

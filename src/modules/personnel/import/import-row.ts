@@ -1,8 +1,10 @@
 // How one spreadsheet row of a personnel import is stored. Its values are encrypted, but queries can still see which
 // columns the row affects.
+
 import {decryptBytes, encryptBytes, type Keys, readJson} from '#lib'
 import type {CellProblem, ImportRemark} from '#lib/tables'
 import type {Day} from '#thai'
+import {officialNameParts} from '../entry/name-history.ts'
 import {type PersonnelColumnField, personnelWorkbookColumns} from '../workbook/columns.ts'
 import type {ParsedOfficial} from '../workbook/reading.ts'
 import type {FieldChange, ImportValue} from './import.ts'
@@ -83,7 +85,9 @@ export const buildColumnBitmask = (names: Iterable<string>): ColumnBitmask => {
   return set
 }
 
-/** The columns whose values have a history, and so change from a date. */
+export const nameColumnsBitmask = buildColumnBitmask(officialNameParts)
+
+/** The other columns whose values have a history, and so change from a date. */
 export const datedColumnsBitmask = buildColumnBitmask([...changedByOrders, 'personnelType', 'unit', 'group'])
 
 export const listWorkbookColumnsInBitmask = (set: ColumnBitmask) =>

@@ -11,7 +11,7 @@ import {type ImportAction, type ImportState, importPath, importsPath, isImportAc
 import {clearedValuesMessageKey} from './import-cleared.ts'
 import {missingOfficialsMessageKey} from './import-missing.ts'
 import type {ExceededImportChangeLimit} from './import-moves.ts'
-import {datedColumnsBitmask} from './import-row.ts'
+import {datedColumnsBitmask, nameColumnsBitmask} from './import-row.ts'
 import type {ImportTable} from './tables.ts'
 
 const formatMessage = (message: Message, t: Translate): string => t(message.key, message.values)
@@ -190,6 +190,12 @@ function buildDetails({row, fileName, t, lang}: ImportPageInput) {
   ]
 }
 
+/** Selects the questions that the changed columns need. Names get their own only beside other dated changes. */
+function listTimingFields({columnsChanged}: ImportTable, {list}: FormModel) {
+  const changed = [nameColumnsBitmask, datedColumnsBitmask].filter((columns) => columnsChanged & columns)
+  return changed.length === 0 ? [] : list.filter(({name}) => name !== 'correctsNames' || changed.length === 2)
+}
+
 /**
  * Builds the buttons that are currently available on an import's page, such as apply or undo. Each comes with a
  * description of its effects, which the user must confirm.
@@ -229,7 +235,7 @@ function actionsOf({row, ability, tooMany, unanswered, application, t}: ImportPa
       action: at('application'),
       danger: false,
       form: application,
-      panelFields: row.columnsChanged & datedColumnsBitmask ? application.list : [],
+      panelFields: listTimingFields(row, application),
       isPanelOpen: application.errors.length > 0,
     },
     reverse: {

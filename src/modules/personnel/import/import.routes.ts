@@ -156,6 +156,11 @@ const timingFields = {
     optional: true,
     shownIf: {field: 'manner', is: ['change']},
   }),
+  correctsNames: field.checkbox({
+    label: 'import.timing.correctsNames',
+    optional: true,
+    shownIf: {field: 'manner', is: ['change']},
+  }),
 }
 
 /** Routes to upload a workbook, and to preview, apply, undo and delete its import. */
@@ -186,12 +191,14 @@ export function importRoutes(router: Routes, deps: Deps): void {
         : [],
     view: 'personnel/import/show',
     model: (row, shown, ctx) => loadImport(ctx, deps, row, shown),
-    run: (tx, {id}, {manner, since}, {version}) =>
+    run: (tx, {id}, {manner, since, correctsNames}, {version}) =>
       scheduleImportJob(
         tx,
         {id, version},
         'apply',
-        manner === 'correction' ? {manner} : {manner: 'change', since: since ?? tx.today},
+        manner === 'correction'
+          ? {manner}
+          : {manner: 'change', since: since ?? tx.today, correctsNames: Boolean(correctsNames)},
       ),
     redirect: (location) => location,
     flash: 'import.said.planned',

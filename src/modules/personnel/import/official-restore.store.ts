@@ -27,7 +27,12 @@ export async function deleteOfficials(db: Writer, ids: string[]): Promise<void> 
  * An official's current row and the values to restore. `retiresOn` is undefined if the import did not change the
  * retirement date.
  */
-export type OfficialRestoration = {row: OfficialRow; values: OfficialValues; retiresOn: Day | null | undefined}
+export type OfficialRestoration = {
+  row: OfficialRow
+  values: OfficialValues
+  retiresOn: Day | null | undefined
+  formerNames?: string | null | undefined
+}
 
 /**
  * Restores officials to their state before the changes recorded at the timestamp `since`. The caller must have locked
@@ -43,8 +48,8 @@ export async function restoreOfficials(
   const postings = await loadStartedPostingsByOfficial(db, ids)
   await updateOfficialRows(
     db,
-    restored.map(({row, values, retiresOn}) => {
-      const derived = recalculateOfficialColumns(row, values)
+    restored.map(({row, values, retiresOn, formerNames = row.formerNames}) => {
+      const derived = {...recalculateOfficialColumns({...row, formerNames}, values), formerNames}
       const next = {
         ...row,
         positionId: postings.get(row.id)?.[0]?.positionId ?? null,

@@ -16,8 +16,10 @@ import {
 import {type Day, formatBaht} from '#thai'
 import {type RowSelection, requireSelectedRows} from '#web'
 import {withDerivedEducationLabel} from '../entry/education.ts'
+import {recordNameChanges} from '../entry/name-change.actions.ts'
+import {officialNameParts} from '../entry/name-history.ts'
 import {type OfficialFormBody, toOfficialFormValues} from '../official/change/index.ts'
-import {correctOfficial, createOfficial} from '../official/official.actions.ts'
+import {correctOfficial, createOfficial, renameOfficial} from '../official/official.actions.ts'
 import {findOfficialByNationalId} from '../official/official-batch.store.ts'
 import {
   fieldsByOfficialHistoryKind,
@@ -52,7 +54,7 @@ const maxCorrectedFiles = 200
 /**
  * Resolves the selected differences between the personnel register and an external system's export, by recording which
  * side is right. Either all are resolved or none. Users cannot resolve differences about themselves. `input.since` is
- * the date on which position, pay or status changed. It is required unless `input.isCorrection` says that the old value
+ * the date on which name, position, pay or status changed. It is required unless `input.isCorrection` says that the old value
  * was a mistake.
  * @returns the number of differences decided
  * @throws Refusal `not-found`, `conflict` or `invalid`
@@ -94,7 +96,7 @@ async function changeDifferenceStates(
     comparisons.tell(tx, {id, unitId}, 'settled', {before: {state: was}, after: {name, about, state}})
 }
 
-const datedFields: readonly string[] = Object.values(fieldsByOfficialHistoryKind).flat()
+const datedFields: readonly string[] = [...Object.values(fieldsByOfficialHistoryKind).flat(), ...officialNameParts]
 
 const replacesDatedValue = ({about, ours}: ComparisonDifference): boolean =>
   Boolean(ours) && about !== 'positionSince' && datedFields.includes(about)
@@ -219,6 +221,11 @@ async function correctOfficialFromExport(
   ))
     Object.assign(body, {[`${kind}Manner`]: since ? 'change' : 'correction', [`${kind}Since`]: since ?? ''})
   await correctOfficial(tx, keys, row.id, {...body, ...confirming})
+  if (since && officialNameParts.some((part) => part in values)) {
+    const renamed = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, row.id))
+    const formerNames = await recordNameChanges(tx, [{row, values: renamed}], since)
+    await renameOfficial(tx, renamed, renamed, formerNames.get(row.id) ?? null, reason)
+  }
 }
 
 /**

@@ -106,13 +106,18 @@ const newDatedRow = (officialId: string, validFrom: Day | null, {now}: Times): O
 })
 
 /** An official's current row and new values. Without `positionId`, the position is looked up by its number. */
-export type OfficialChange = {row: OfficialRow; values: OfficialValues; positionId?: string | null}
+export type OfficialChange = {
+  row: OfficialRow
+  values: OfficialValues
+  positionId?: string | null
+  formerNames?: string | null | undefined
+}
 
 /**
  * When new values took effect. A change applies from `since`, which is not in the future. A correction replaces values
- * that were never true.
+ * that were never true. `correctsNames` makes only the names corrections.
  */
-export type ChangeTiming = {manner: 'change'; since: Day} | {manner: 'correction'}
+export type ChangeTiming = {manner: 'change'; since: Day; correctsNames?: boolean} | {manner: 'correction'}
 
 /**
  * Updates several officials and their history. The caller must have locked their rows.
@@ -132,7 +137,8 @@ export async function changeOfficials(
     return isAnew(change) ? postNamed(named(change)) : change.row.positionId
   }
   const changed = changes.map((change) => {
-    const derived = recalculateOfficialColumns(change.row, change.values)
+    const {formerNames = change.row.formerNames} = change
+    const derived = {...recalculateOfficialColumns({...change.row, formerNames}, change.values), formerNames}
     const values = {...change.row, ...toOfficialColumns(change.values), ...derived, positionId: postOf(change)}
     return {row: change.row, next: {...values, changedAt: times.now, version: change.row.version + 1}}
   })

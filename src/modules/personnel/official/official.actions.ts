@@ -5,6 +5,7 @@ import {formatNationalId} from '#thai'
 import {requiredText, zodErrorToFieldErrors} from '#web/fields'
 import {listOfficialFormConfirmations} from '../duplicate/namesake.ts'
 import {resolveSubmittedEducation} from '../entry/education.ts'
+import {type OfficialNameParts, officialNameParts} from '../entry/name-history.ts'
 import {validateAgainstAppliedOrders} from '../order/ordered-values.ts'
 import {createPositionResolver} from '../position/position-link.store.ts'
 import {categoryAndPositionNumberKey, keepsSamePosition} from '../position/position-link.ts'
@@ -291,8 +292,6 @@ async function rejectDuplicateId<T>(write: Promise<T>): Promise<T> {
   }
 }
 
-const nameParts = ['title', 'firstName', 'surname'] as const
-
 /**
  * Renames an official whose row is locked, and updates the sort and search columns. The search also matches
  * `formerNames`.
@@ -300,12 +299,12 @@ const nameParts = ['title', 'firstName', 'surname'] as const
 export async function renameOfficial(
   tx: Tx,
   row: OfficialRow,
-  name: Pick<OfficialRow, (typeof nameParts)[number]>,
+  name: OfficialNameParts,
   formerNames: string | null,
   reason: string,
 ): Promise<void> {
   const named: OfficialRow = {...row, title: name.title, firstName: name.firstName, surname: name.surname, formerNames}
-  const isRenamed = nameParts.some((part) => row[part] !== named[part])
+  const isRenamed = officialNameParts.some((part) => row[part] !== named[part])
   if (!isRenamed && formerNames === row.formerNames) return
   const derived = {...deriveOfficialColumns(named, formerNames), retiresOn: row.retiresOn}
   const next = {...named, ...derived, changedAt: tx.now}

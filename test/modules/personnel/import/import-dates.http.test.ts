@@ -109,3 +109,42 @@ test('a program that sends a new staff category without a manner changes it from
   t.is((await (await createApiClient(hr)).postJson(`/personnel/officials/${id}/correction`, body)).status, 200)
   t.like(await rowOn('officialPosting', '2023-06-01'), {formerPersonnelType: 'พนักงานราชการ'})
 })
+
+async function registerWithNames(t: ExecutionContext) {
+  const office = await register(t, {surname: 'สกุลเดิม'})
+  const list = async (query: string) => (await office.hr.getJson(`/personnel/officials?${query}`)).json().items
+  return {
+    ...office,
+    surnameOn: async (day: string) => /สกุล(เดิม|ใหม่|ที่สาม)/.exec(JSON.stringify(await list(`asOf=${day}`)))?.[1],
+    finds: async (text: string) => (await list(`q=${encodeURIComponent(text)}`)).length > 0,
+  }
+}
+
+test('an imported change of name leaves earlier staff lists as they were, until the import is undone', async (t) => {
+  const {hr, id, preview, surnameOn, finds} = await registerWithNames(t)
+  const {html, post} = await preview({surname: 'สกุลใหม่'})
+  t.deepEqual([html.includes('name="since"'), html.includes('name="correctsNames"')], [true, false])
+  await post('application', {manner: 'change', since: '1/10/2569'})
+  t.deepEqual([await surnameOn('2026-09-30'), await surnameOn('2026-10-01')], ['เดิม', 'ใหม่'])
+  t.deepEqual([await finds('สกุลเดิม'), await finds('สกุลใหม่')], [true, true])
+  for (const page of ['', '/entries/name', '/record'])
+    t.regex((await hr.get(`/personnel/officials/${id}${page}`)).text, /สกุลใหม่/, page)
+  await post('reversal')
+  t.deepEqual([await surnameOn('2026-09-30'), await surnameOn('2026-10-01')], ['เดิม', 'เดิม'])
+  t.deepEqual([await finds('สกุลเดิม'), await finds('สกุลใหม่')], [true, false])
+})
+
+test('an imported change of name does not start before the previous one', async (t) => {
+  const {command, preview, surnameOn} = await registerWithNames(t)
+  await command({surname: 'สกุลใหม่'})
+  await (await preview({surname: 'สกุลที่สาม'})).post('application', {manner: 'change', since: '1/10/2569'})
+  t.deepEqual([await surnameOn('2027-01-14'), await surnameOn('2027-01-15')], ['เดิม', 'ที่สาม'])
+})
+
+test('HR can correct the spelling of names in the import that promotes people', async (t) => {
+  const {preview, surnameOn, valuesOn} = await registerWithNames(t)
+  const {html, post} = await preview({...promoted, surname: 'สกุลใหม่'})
+  t.regex(html, /name="correctsNames"/)
+  await post('application', {manner: 'change', since: '1/10/2569', correctsNames: 'yes'})
+  t.deepEqual([await surnameOn('2023-06-01'), await valuesOn('2023-06-01')], ['ใหม่', before])
+})

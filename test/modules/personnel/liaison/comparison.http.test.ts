@@ -104,6 +104,18 @@ test('accepting a value from the national personnel system (DPIS) corrects the p
   t.is((await hr.post(`${at}/removal`)).status, 409)
 })
 
+test('a name from the national personnel system is a change from a date, unless HR says that it is a correction', async (t) => {
+  const {hr, compare, decide, file, official} = await desk(t)
+  const at = await compare([{...same, per_surname: 'ใจงาม'}])
+  t.regex((await decide(at, {right: 'theirs'})).text, /id="f-since-error"/)
+  t.is((await decide(at, {right: 'theirs', since: '1/10/2569'})).status, 303)
+  t.like(await file(), {surname: 'ใจงาม', formerNames: `${official.firstName} ${official.surname}`})
+  const listOn = async (day: string) =>
+    JSON.stringify((await hr.getJson(`/personnel/officials?asOf=${day}`)).json().items)
+  t.notRegex(await listOn('2026-09-30'), /ใจงาม/)
+  t.regex(await listOn('2026-10-01'), /ใจงาม/)
+})
+
 test('keeping Mukda’s value adds it to the list of changes to enter in the national personnel system (DPIS), and a stale form gets a conflict', async (t) => {
   const {hr, compare, items, shown, decide, file} = await desk(t)
   const at = await compare([{...same, per_surname: 'ใจงาม', per_salary: '26000'}])
@@ -129,7 +141,7 @@ test('nothing is corrected if any selected difference is invalid or its file has
     {...same, per_cardno: fakeNationalId(9)},
   ])
   await postOfficialCorrection(hr, other.id, {surname: 'ใจกล้า'})
-  const {status, text} = await decide(at, {right: 'theirs'})
+  const {status, text} = await decide(at, {right: 'theirs', isCorrection: 'yes'})
   t.is(status, 422)
   t.regex(text, /ใจดี: ข้อมูลในทะเบียนเปลี่ยนไปหลังการเทียบ/)
   t.regex(text, /เลขที่ตำแหน่ง: ไม่พบข้อมูลที่จำเป็นนี้ในไฟล์[^$]+ระบบเพิ่ม .+ จากไฟล์นี้ไม่ได้/)
