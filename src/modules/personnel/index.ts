@@ -11,6 +11,7 @@ import {loadOwnDeparture, ownDepartureAbilities} from './departure/own-departure
 import {documents} from './documents.ts'
 import {mergedOrVoidedFiles} from './duplicate/former-file.ts'
 import {personnelEntryRecordKinds} from './entry/entry.record.ts'
+import {followOfficialNames} from './entry/name-change.actions.ts'
 import {officialRuleSubject} from './facts.ts'
 import {loadHrSetupChecklist} from './first-steps.ts'
 import {runNightlyHandoverJob} from './handover/handover.jobs.ts'
@@ -315,6 +316,7 @@ export const personnel: Module = {
     commissionLetterDateOrder,
   ],
   listeners: (deps) => [
+    followOfficialNames,
     {listen: writeBuckets},
     // `alertOnOversightOfficerChanges` identifies oversight officers by their roles. It must therefore run before
     // `endRolesOnOfficialEvents`, which may revoke those roles.

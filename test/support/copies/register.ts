@@ -2,6 +2,11 @@ import type {Copy} from './copy.ts'
 
 export const registerCopies: Copy[] = [
   {
+    what: 'the new name in the history of names, from the corrected name of the official',
+    follows: 'listener',
+    test: 'modules/personnel/import/import-dates.http.test.ts',
+  },
+  {
     what: 'the education of an official, from the degrees in the file',
     follows: 'derived',
     test: 'modules/personnel/education.http.test.ts',

@@ -1,80 +1,153 @@
-// Records the changes of name that arrive in a file, so that earlier lists and documents keep the former name. The caller
-// locks the officials, checks the permission and writes the new names.
-import type {Tx} from '#core'
+// Keeps an official's history of names equal to the name in the register, whichever form or file changed that name.
+// The caller locks the officials, checks the permission and writes the new names.
+import type {Listener, Tx} from '#core'
 import {newId, pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {insertEntryVersions, loadNameChangeEntries, supersedeEntry} from './entry.store.ts'
-import type {PersonnelEntry} from './entry.ts'
+import {lockOfficials} from '../official/official-batch.store.ts'
+import {deriveOfficialColumns, type OfficialRow} from '../official/official-row.ts'
+import {updateOfficialRows} from '../official/official-write.store.ts'
+import {insertEntry, loadNameChangeEntries, supersedeEntry} from './entry.store.ts'
+import {listEntriesAsOf, type PersonnelEntry} from './entry.ts'
 import {buildEntryEvent, toEntryEventFields} from './entry-event.ts'
-import {buildFormerNamesSearchText, type OfficialNameParts, officialNameParts} from './name-history.ts'
+import {
+  buildFormerNamesSearchText,
+  getNameAfterChange,
+  getNameBeforeChange,
+  type OfficialNameParts,
+  officialNameParts,
+  toNameChangeDetails,
+} from './name-history.ts'
 
-type Renaming = {row: OfficialNameParts & {id: string; unitId: string}; values: OfficialNameParts}
+type Renaming = {row: OfficialRow; values: OfficialNameParts}
 
-/** The new `formerNames` column of each official whose name changes. */
-type FormerNames = Map<string, string | null>
+const listChangedParts = (one: OfficialNameParts, other: OfficialNameParts) =>
+  officialNameParts.filter((part) => one[part] !== other[part])
 
-const isCurrent = ({supersededAt}: PersonnelEntry) => supersededAt === null
-
-async function loadRenamed({db}: Tx, changes: readonly Renaming[]) {
-  const renamed = changes.filter(({row, values}) => officialNameParts.some((part) => row[part] !== values[part]))
-  const entries = await loadNameChangeEntries(db, pluckIds(renamed.map(({row}) => row)))
-  return renamed.map(({row, values}) => ({row, values, entries: entries.get(row.id) ?? []}))
+/** Loads a lookup of each official's current changes of name, latest first. */
+async function loadHistories({db, today}: Tx, ids: string[]) {
+  const entries = await loadNameChangeEntries(db, ids)
+  return (id: string) =>
+    listEntriesAsOf(entries.get(id) ?? [], {shape: 'succession'}, {asOf: today, knownOn: null}).map(({entry}) => entry)
 }
 
-/** Adds an entry from `since`, or from the official's latest change of name if that is later. */
-export async function recordNameChanges(tx: Tx, changes: readonly Renaming[], since: Day): Promise<FormerNames> {
-  const formerNames: FormerNames = new Map()
-  const added = (await loadRenamed(tx, changes)).map(({row, values, entries}) => {
-    const days = entries.filter(isCurrent).map(({validFrom}) => validFrom ?? since)
+async function loadRenamed(tx: Tx, changes: readonly Renaming[]) {
+  const renamed = changes.filter(({row, values}) => listChangedParts(row, values).length > 0)
+  const historyOf = await loadHistories(tx, pluckIds(renamed.map(({row}) => row)))
+  return renamed.map(({row, values}) => ({row, values, latest: historyOf(row.id)[0]}))
+}
+
+const buildRowMetadata = (tx: Tx) =>
+  ({
+    id: newId(),
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
+    supersededAt: null,
+    supersededByName: null,
+    removed: 0,
+  }) as const
+
+async function correctNameChange(
+  tx: Tx,
+  {unitId}: OfficialRow,
+  before: PersonnelEntry,
+  [former, next]: [OfficialNameParts, OfficialNameParts],
+): Promise<PersonnelEntry> {
+  const details = {...before.details, ...toNameChangeDetails(former, next)}
+  const version = before.version + 1
+  const after: PersonnelEntry = {...before, ...buildRowMetadata(tx), details, deed: 'corrected', reason: null, version}
+  await supersedeEntry(tx.db, before.id, {at: tx.now, name: tx.actor.name})
+  await insertEntry(tx.db, after)
+  const payload = {before: toEntryEventFields(before), after: toEntryEventFields(after)}
+  tx.record({...buildEntryEvent('corrected', after, unitId), ...payload})
+  return after
+}
+
+/**
+ * Records the changes of name that arrive in a file. A change starts no earlier than the first appointment and the
+ * previous change. It joins a change of the same day, unless HR has stated that one's cause.
+ */
+export async function recordNameChanges(tx: Tx, changes: readonly Renaming[], since: Day): Promise<void> {
+  for (const {row, values, latest} of await loadRenamed(tx, changes)) {
+    const enteredOn = row.enteredOn < tx.today ? row.enteredOn : tx.today
+    const validFrom = [since, enteredOn, latest?.validFrom ?? ''].sort().at(-1) ?? since
+    if (latest?.validFrom === validFrom && latest.details.nameCause === null) {
+      const former = getNameBeforeChange(latest)
+      if (listChangedParts(row, values).every((part) => values[part] !== former[part])) {
+        await correctNameChange(tx, row, latest, [former, values])
+        continue
+      }
+    }
     const entry: PersonnelEntry = {
-      id: newId(),
+      ...buildRowMetadata(tx),
       entryId: newId(),
       officialId: row.id,
       kind: 'name',
-      validFrom: days.reduce((one, other) => (one > other ? one : other), since),
+      validFrom,
       validTo: null,
-      details: {
-        formerTitle: row.title,
-        formerFirstName: row.firstName,
-        formerSurname: row.surname,
-        newTitle: values.title,
-        newFirstName: values.firstName,
-        newSurname: values.surname,
-        nameCause: null,
-        nameDocument: null,
-      },
+      details: {...toNameChangeDetails(row, values), nameCause: null, nameDocument: null},
       deed: 'added',
       reason: null,
       version: 1,
-      recordedAt: tx.now,
-      recordedByName: tx.actor.name,
-      supersededAt: null,
-      supersededByName: null,
-      removed: 0,
     }
+    await insertEntry(tx.db, entry)
     tx.record({...buildEntryEvent('recorded', entry, row.unitId), after: toEntryEventFields(entry)})
-    formerNames.set(row.id, buildFormerNamesSearchText([...entries, entry], tx.today, values))
-    return {...entry, details: JSON.stringify(entry.details)}
-  })
-  await insertEntryVersions(tx.db, added)
-  return formerNames
+  }
 }
 
-/** Removes the entries that were added at the instant `addedAt`, also if they have been completed since. */
+/** Removes the changes of name that were added at the instant `addedAt`. */
 export async function removeNameChanges(
   tx: Tx,
   changes: readonly Renaming[],
   {addedAt, reason}: {addedAt: string; reason: string},
-): Promise<FormerNames> {
-  const formerNames: FormerNames = new Map()
-  for (const {row, values, entries} of await loadRenamed(tx, changes)) {
-    const entryId = entries.find(({recordedAt}) => recordedAt === addedAt)?.entryId
-    const entry = entries.filter(isCurrent).find((each) => each.entryId === entryId)
-    if (!entry) continue
-    await supersedeEntry(tx.db, entry.id, {at: tx.now, name: tx.actor.name, removed: {reason}})
-    tx.record({...buildEntryEvent('removed', entry, row.unitId), before: toEntryEventFields(entry), reason})
-    const others = entries.filter((each) => each !== entry)
-    formerNames.set(row.id, buildFormerNamesSearchText(others, tx.today, values))
+): Promise<void> {
+  for (const {row, latest} of await loadRenamed(tx, changes)) {
+    if (latest?.recordedAt !== addedAt || latest.deed !== 'added') continue
+    await supersedeEntry(tx.db, latest.id, {at: tx.now, name: tx.actor.name, removed: {reason}})
+    tx.record({...buildEntryEvent('removed', latest, row.unitId), before: toEntryEventFields(latest), reason})
   }
-  return formerNames
+}
+
+/** Corrects the `parts` of the name in each entry, back to the change that introduced the wrong part. */
+async function correctHistory(
+  tx: Tx,
+  row: OfficialRow,
+  history: readonly PersonnelEntry[],
+  parts: readonly (keyof OfficialNameParts)[],
+): Promise<PersonnelEntry[]> {
+  const wrong = history[0] ? getNameAfterChange(history[0]) : row
+  let open = parts.filter((part) => wrong[part] !== row[part])
+  const correct = (name: OfficialNameParts) => {
+    open = open.filter((part) => name[part] === wrong[part])
+    return {...name, ...Object.fromEntries(open.map((part) => [part, row[part]]))}
+  }
+  return Array.fromAsync(history, (entry) => {
+    const next = correct(getNameAfterChange(entry))
+    return open.length > 0 ? correctNameChange(tx, row, entry, [correct(getNameBeforeChange(entry)), next]) : entry
+  })
+}
+
+/** Passes a corrected name on to the history of names, and keeps the former names that the search finds up to date. */
+export const followOfficialNames: Listener = {
+  hears: ['Official'],
+  async listen(tx, events) {
+    const renamings = events.filter(
+      ({type, changedFields}) =>
+        /^personnel\.official\.(corrected|import)/.test(type) &&
+        officialNameParts.some((part) => changedFields?.includes(part)),
+    )
+    if (renamings.length === 0) return
+    const eventsOf = Map.groupBy(renamings, ({subjectId}) => subjectId)
+    const historyOf = await loadHistories(tx, [...eventsOf.keys()])
+    const outdated: {row: OfficialRow; next: OfficialRow}[] = []
+    for (const [id, row] of await lockOfficials(tx.db, [...eventsOf.keys()])) {
+      const fields = eventsOf.get(id)?.flatMap(({changedFields = []}) => changedFields)
+      const parts = officialNameParts.filter((part) => fields?.includes(part))
+      const history = await correctHistory(tx, row, historyOf(id), parts)
+      const formerNames = buildFormerNamesSearchText(history, tx.today, row)
+      if (formerNames === row.formerNames) continue
+      outdated.push({row, next: {...row, formerNames, searchText: deriveOfficialColumns(row, formerNames).searchText}})
+    }
+    await updateOfficialRows(tx.db, outdated)
+    await tx.flush()
+  },
 }

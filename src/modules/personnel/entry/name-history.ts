@@ -6,7 +6,7 @@ export const officialNameParts = ['title', 'firstName', 'surname'] as const
 
 export type OfficialNameParts = Record<(typeof officialNameParts)[number], string>
 
-const newName = ({details}: PersonnelEntry): OfficialNameParts => ({
+export const getNameAfterChange = ({details}: PersonnelEntry): OfficialNameParts => ({
   title: String(details.newTitle),
   firstName: String(details.newFirstName),
   surname: String(details.newSurname),
@@ -16,6 +16,15 @@ export const getNameBeforeChange = ({details}: PersonnelEntry): OfficialNamePart
   title: String(details.formerTitle),
   firstName: String(details.formerFirstName),
   surname: String(details.formerSurname),
+})
+
+export const toNameChangeDetails = (former: OfficialNameParts, next: OfficialNameParts) => ({
+  formerTitle: former.title,
+  formerFirstName: former.firstName,
+  formerSurname: former.surname,
+  newTitle: next.title,
+  newFirstName: next.firstName,
+  newSurname: next.surname,
 })
 
 /**
@@ -48,7 +57,7 @@ export function deriveNameAsOf(
 ): OfficialNameParts {
   const shown = listEntriesAsOf(entries, {shape: 'succession'}, moment, true)
   const borne = shown.find(({state}) => state === 'holds')
-  if (borne) return newName(borne.entry)
+  if (borne) return getNameAfterChange(borne.entry)
   const next = shown.findLast(({state}) => state === 'coming')
   return next ? getNameBeforeChange(next.entry) : otherwise
 }
@@ -60,7 +69,7 @@ export function buildFormerNamesSearchText(
   now: OfficialNameParts,
 ): string | null {
   const shown = listEntriesAsOf(entries, {shape: 'succession'}, {asOf: today, knownOn: null})
-  const all = shown.flatMap(({entry}) => [getNameBeforeChange(entry), newName(entry)])
+  const all = shown.flatMap(({entry}) => [getNameBeforeChange(entry), getNameAfterChange(entry)])
   const others = all.map(({firstName, surname}) => `${firstName} ${surname}`)
   return (
     [...new Set(others)]

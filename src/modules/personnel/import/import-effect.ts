@@ -47,12 +47,10 @@ export async function writeImportBatch(
       before: pickChangedValues(changes, 'before'),
       after: {...pickChangedValues(changes, 'after'), ...toLoggedDate(changes, timing), importId},
     })
-  const formerNames =
-    timing.manner === 'change' && !timing.correctsNames ? await recordNameChanges(tx, changed, timing.since) : null
-  const renamed = changed.map((change) => ({...change, formerNames: formerNames?.get(change.row.id)}))
+  if (timing.manner === 'change' && !timing.correctsNames) await recordNameChanges(tx, changed, timing.since)
   const written = async () => {
     await insertOfficials(tx.db, created, tx)
-    await changeOfficials(tx.db, renamed, tx, timing)
+    await changeOfficials(tx.db, changed, tx, timing)
   }
   await awaitPipelinedStatements([written(), tx.flush()])
 }

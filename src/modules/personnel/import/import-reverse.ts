@@ -114,9 +114,8 @@ async function restoreAll(
     })
   }
   const reason = translator('th')('import.undoneReason')
-  const formerNames = await removeNameChanges(tx, restored, {addedAt: appliedAt, reason})
-  const renamed = restored.map((each) => ({...each, formerNames: formerNames.get(each.row.id)}))
-  await restoreOfficials(tx.db, renamed, {since: appliedAt, now: tx.now})
+  await removeNameChanges(tx, restored, {addedAt: appliedAt, reason})
+  await restoreOfficials(tx.db, restored, {since: appliedAt, now: tx.now})
 }
 
 const buildReversalEvent = (subjectId: string, unitId: string) => ({

@@ -62,7 +62,7 @@ const maxShownConflicts = 20
 async function loadConflictViews(
   {db}: {db: Reader},
   ability: Ability,
-  {touched, sheets}: Pick<ImportTable, 'touched' | 'sheets'>,
+  {touched, sheets, appliedAt}: Pick<ImportTable, 'touched' | 'sheets' | 'appliedAt'>,
 ): Promise<{count: number; rows: ConflictingRowView[]} | null> {
   if (touched === null) return null
   const {count, rows} = readJson(touched)
@@ -74,7 +74,9 @@ async function loadConflictViews(
     count,
     rows: shown.map(({row, officialId}) => {
       const official = officials.get(officialId)
-      const event = events.get(officialId)
+      const latest = events.get(officialId)
+      // The change of a file's entry is no event of the official, whose latest event is then this import.
+      const event = latest && latest.at > (appliedAt ?? '') ? latest : undefined
       return {
         row: formatRowPositions([row], parseImportSheetNames({sheets})),
         officialId: official?.id ?? null,

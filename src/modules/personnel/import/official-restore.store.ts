@@ -27,12 +27,7 @@ export async function deleteOfficials(db: Writer, ids: string[]): Promise<void> 
  * An official's current row and the values to restore. `retiresOn` is undefined if the import did not change the
  * retirement date.
  */
-export type OfficialRestoration = {
-  row: OfficialRow
-  values: OfficialValues
-  retiresOn: Day | null | undefined
-  formerNames?: string | null | undefined
-}
+export type OfficialRestoration = {row: OfficialRow; values: OfficialValues; retiresOn: Day | null | undefined}
 
 /**
  * Restores officials to their state before the changes recorded at the timestamp `since`. The caller must have locked
@@ -48,8 +43,8 @@ export async function restoreOfficials(
   const postings = await loadStartedPostingsByOfficial(db, ids)
   await updateOfficialRows(
     db,
-    restored.map(({row, values, retiresOn, formerNames = row.formerNames}) => {
-      const derived = {...recalculateOfficialColumns({...row, formerNames}, values), formerNames}
+    restored.map(({row, values, retiresOn}) => {
+      const derived = recalculateOfficialColumns(row, values)
       const next = {
         ...row,
         positionId: postings.get(row.id)?.[0]?.positionId ?? null,

@@ -19,7 +19,7 @@ import {withDerivedEducationLabel} from '../entry/education.ts'
 import {recordNameChanges} from '../entry/name-change.actions.ts'
 import {officialNameParts} from '../entry/name-history.ts'
 import {type OfficialFormBody, toOfficialFormValues} from '../official/change/index.ts'
-import {correctOfficial, createOfficial, renameOfficial} from '../official/official.actions.ts'
+import {correctOfficial, createOfficial} from '../official/official.actions.ts'
 import {findOfficialByNationalId} from '../official/official-batch.store.ts'
 import {
   fieldsByOfficialHistoryKind,
@@ -221,11 +221,9 @@ async function correctOfficialFromExport(
   ))
     Object.assign(body, {[`${kind}Manner`]: since ? 'change' : 'correction', [`${kind}Since`]: since ?? ''})
   await correctOfficial(tx, keys, row.id, {...body, ...confirming})
-  if (since && officialNameParts.some((part) => part in values)) {
-    const renamed = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, row.id))
-    const formerNames = await recordNameChanges(tx, [{row, values: renamed}], since)
-    await renameOfficial(tx, renamed, renamed, formerNames.get(row.id) ?? null, reason)
-  }
+  if (since === null) return
+  const corrected = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, row.id))
+  await recordNameChanges(tx, [{row, values: corrected}], since)
 }
 
 /**

@@ -106,12 +106,7 @@ const newDatedRow = (officialId: string, validFrom: Day | null, {now}: Times): O
 })
 
 /** An official's current row and new values. Without `positionId`, the position is looked up by its number. */
-export type OfficialChange = {
-  row: OfficialRow
-  values: OfficialValues
-  positionId?: string | null
-  formerNames?: string | null | undefined
-}
+export type OfficialChange = {row: OfficialRow; values: OfficialValues; positionId?: string | null}
 
 /**
  * When new values took effect. A change applies from `since`, which is not in the future. A correction replaces values
@@ -137,8 +132,7 @@ export async function changeOfficials(
     return isAnew(change) ? postNamed(named(change)) : change.row.positionId
   }
   const changed = changes.map((change) => {
-    const {formerNames = change.row.formerNames} = change
-    const derived = {...recalculateOfficialColumns({...change.row, formerNames}, change.values), formerNames}
+    const derived = recalculateOfficialColumns(change.row, change.values)
     const values = {...change.row, ...toOfficialColumns(change.values), ...derived, positionId: postOf(change)}
     return {row: change.row, next: {...values, changedAt: times.now, version: change.row.version + 1}}
   })

@@ -294,7 +294,7 @@ async function rejectDuplicateId<T>(write: Promise<T>): Promise<T> {
 
 /**
  * Renames an official whose row is locked, and updates the sort and search columns. The search also matches
- * `formerNames`.
+ * `formerNames`. The version rises even if the name stays, so that undoing an import cannot remove an edited entry.
  */
 export async function renameOfficial(
   tx: Tx,
@@ -305,7 +305,6 @@ export async function renameOfficial(
 ): Promise<void> {
   const named: OfficialRow = {...row, title: name.title, firstName: name.firstName, surname: name.surname, formerNames}
   const isRenamed = officialNameParts.some((part) => row[part] !== named[part])
-  if (!isRenamed && formerNames === row.formerNames) return
   const derived = {...deriveOfficialColumns(named, formerNames), retiresOn: row.retiresOn}
   const next = {...named, ...derived, changedAt: tx.now}
   if (!(await updateOfficial(tx.db, row, next))) throw conflict('official.form.changedMeanwhile')

@@ -8,6 +8,7 @@ import {type Fields, postOfficialCorrection} from '../../../support/modules/pers
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/modules/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {openRenderedForm} from '../../../support/pages/long-form.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
 
@@ -40,6 +41,7 @@ async function register(t: ExecutionContext, first: Cells = {}) {
     return {post, html: (await hr.get(path)).text}
   }
   return {
+    deps,
     hr,
     id,
     command,
@@ -116,6 +118,15 @@ async function registerWithNames(t: ExecutionContext) {
   return {
     ...office,
     surnameOn: async (day: string) => /สกุล(เดิม|ใหม่|ที่สาม)/.exec(JSON.stringify(await list(`asOf=${day}`)))?.[1],
+    listEntries: async () =>
+      (
+        await office.deps.db
+          .selectFrom('officialEntry')
+          .selectAll()
+          .where('supersededAt', 'is', null)
+          .orderBy('entryId')
+          .execute()
+      ).map(({entryId, validFrom, details}) => ({entryId, validFrom, ...JSON.parse(details)})),
     finds: async (text: string) => (await list(`q=${encodeURIComponent(text)}`)).length > 0,
   }
 }
@@ -147,4 +158,42 @@ test('HR can correct the spelling of names in the import that promotes people', 
   t.regex(html, /name="correctsNames"/)
   await post('application', {manner: 'change', since: '1/10/2569', correctsNames: 'yes'})
   t.deepEqual([await surnameOn('2023-06-01'), await valuesOn('2023-06-01')], ['ใหม่', before])
+})
+
+test('a corrected name is corrected in the history of names, by an import, its undoing and the edit form', async (t) => {
+  const {hr, id, preview, surnameOn, listEntries, finds} = await registerWithNames(t)
+  await (await preview({surname: 'สกุลใหม่'})).post('application', {manner: 'change', since: '1/10/2569'})
+  const {post} = await preview({surname: 'สกุลที่สาม'})
+  await post('application', {manner: 'correction'})
+  t.deepEqual([await surnameOn('2026-09-30'), await surnameOn('2026-10-01')], ['เดิม', 'ที่สาม'])
+  await post('reversal')
+  t.is(await surnameOn('2026-10-01'), 'ใหม่')
+  t.is((await postOfficialCorrection(hr, id, {firstName: 'ถูกต้อง'})).status, 303)
+  t.like(await listEntries(), [{formerFirstName: 'ถูกต้อง', newFirstName: 'ถูกต้อง', newSurname: 'สกุลใหม่'}])
+  t.true(await finds('ถูกต้อง สกุลเดิม'))
+})
+
+test('changes of name on one day make one entry, which starts no earlier than the first appointment', async (t) => {
+  const {deps, preview, listEntries} = await registerWithNames(t)
+  const early = {manner: 'change', since: '1/1/2500'}
+  await (await preview({surname: 'สกุลใหม่'})).post('application', early)
+  const [first] = await listEntries()
+  const {post} = await preview({surname: 'สกุลใหม่', firstName: 'ชื่อใหม่'})
+  await post('application', early)
+  const {enteredOn} = await deps.db.selectFrom('official').select('enteredOn').executeTakeFirstOrThrow()
+  t.deepEqual(await listEntries(), [{...first, validFrom: enteredOn, newFirstName: 'ชื่อใหม่'}])
+  await post('reversal')
+  t.deepEqual(await listEntries(), [first])
+})
+
+test('an import cannot be undone after HR has completed its change of name', async (t) => {
+  const {hr, id, preview, listEntries} = await registerWithNames(t)
+  const {post} = await preview({surname: 'สกุลใหม่'})
+  await post('application', {manner: 'change', since: '1/10/2569'})
+  const [{entryId}] = await listEntries()
+  const form = await openRenderedForm(hr, `/personnel/officials/${id}/entries/name/${entryId}/correction`)
+  t.is(await form.submit({nameCause: 'marriage', reason: 'เพิ่มสาเหตุ'}), 'saved')
+  const {location} = await post('reversal')
+  t.like(await listEntries(), [{nameCause: 'marriage', newSurname: 'สกุลใหม่'}])
+  t.regex((await hr.get(String(location))).text, /ย้อนกลับการนำเข้าไม่ได้.*แถวที่ \d+ [^<]*สกุลใหม่</s)
 })
