@@ -48,6 +48,15 @@ test('entering the scores of a risk assessment that was done on paper keeps its 
   t.is((await chief.client.post('/audit/risk/reopening/2570', {})).status, 409)
 })
 
+test('the date of the risk assessment can be added once to a plan that was recorded without it', async (t) => {
+  const office = await setUpAuditUnitWithDraftPlan(t)
+  const {plan, chief, record} = office
+  await record(`${plan}/from-paper`, paperApprovalInput)
+  await postAndAssertAccepted(t, chief, `${plan}/risks-assessed`, {riskAssessedOn: '20/8/2569'})
+  t.is((await chief.client.post(`${plan}/risks-assessed`, {riskAssessedOn: '21/8/2569'})).status, 409)
+  t.like(await risks(office), {completedOn: '2026-08-20'})
+})
+
 test('a paper approval without a scan or with impossible dates is rejected', async (t) => {
   const office = await setUpAuditUnitWithDraftPlan(t)
   const {plan, chief, agency, refused} = office
