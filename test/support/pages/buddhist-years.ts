@@ -12,8 +12,8 @@ const allowed = [
   /(?<!\b\d\d?\/\d\d?)\/2[45]\d\d\b|\b25\d\d-\w+/g,
   // In the title of a law, and where a field explains what to type.
   /(?:B\.E\.|(?:regulation|rule|Minister's Office) of) 2[45]\d\d\b/g,
-  // The code of an audit standard.
-  /^\s*2(?:450|500|600) (?=[A-Z])/g,
+  // The code of an audit standard: before its title, after the word, or in a list of codes.
+  /^\s*2(?:450|500|600) (?=[A-Z])|(?<=Standard )2(?:450|500|600)\b|\b2450, 2500, 2600\b/g,
   // In a Thai name or title, which a person typed.
   /\p{Script=Thai}[^A-Za-z·]*/gu,
 ]

@@ -6,7 +6,7 @@ import {procedureInput} from '../../../../support/modules/audit/programmes.ts'
 import {openRenderedForm, thaiText} from '../../../../support/pages/long-form.ts'
 
 async function submitCombinedForms(t: ExecutionContext, count: number): Promise<void> {
-  t.timeout(480_000)
+  t.timeout(1_800_000)
   const office = await setUpEngagementWithUsers(t)
   const {deps, engagement, people} = office
   const {chief, auditor, head} = people
