@@ -23,7 +23,7 @@ type Renaming = {row: OfficialRow; values: OfficialNameParts}
 const listChangedParts = (one: OfficialNameParts, other: OfficialNameParts) =>
   officialNameParts.filter((part) => one[part] !== other[part])
 
-/** Loads a lookup of each official's current changes of name, latest first. */
+/** Returns a function that lists an official's name entries, latest first, without superseded versions. */
 async function loadHistories({db, today}: Tx, ids: string[]) {
   const entries = await loadNameChangeEntries(db, ids)
   return (id: string) =>
@@ -107,7 +107,10 @@ export async function removeNameChanges(
   }
 }
 
-/** Corrects the `parts` of the name in each entry, back to the change that introduced the wrong part. */
+/**
+ * Copies the corrected `parts` of an official's name, such as the surname, into the name entries that have the wrong
+ * value. It goes back from the latest entry, and stops where that part was different.
+ */
 async function correctHistory(
   tx: Tx,
   row: OfficialRow,

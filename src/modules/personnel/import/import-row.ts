@@ -87,7 +87,7 @@ export const buildColumnBitmask = (names: Iterable<string>): ColumnBitmask => {
 
 export const nameColumnsBitmask = buildColumnBitmask(officialNameParts)
 
-/** The other columns whose values have a history, and so change from a date. */
+/** The columns, apart from the name, whose values have a history and so change from a date. */
 export const datedColumnsBitmask = buildColumnBitmask([...changedByOrders, 'personnelType', 'unit', 'group'])
 
 export const listWorkbookColumnsInBitmask = (set: ColumnBitmask) =>

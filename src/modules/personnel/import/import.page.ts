@@ -190,7 +190,10 @@ function buildDetails({row, fileName, t, lang}: ImportPageInput) {
   ]
 }
 
-/** Selects the questions that the changed columns need. Names get their own only beside other dated changes. */
+/**
+ * Selects the fields that ask when the imported changes took effect. The checkbox that treats only names as corrections
+ * appears if the file changes both names and other dated values.
+ */
 function listTimingFields({columnsChanged}: ImportTable, {list}: FormModel) {
   const changed = [nameColumnsBitmask, datedColumnsBitmask].filter((columns) => columnsChanged & columns)
   return changed.length === 0 ? [] : list.filter(({name}) => name !== 'correctsNames' || changed.length === 2)
