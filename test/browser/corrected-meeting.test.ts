@@ -2,6 +2,7 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../support/modules/committee/meetings.ts'
 import {setUpMinutesToAdopt} from '../support/modules/committee/proceedings.ts'
+import {openRenderedForm} from '../support/pages/long-form.ts'
 import {countForms} from './count-forms.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -80,7 +81,8 @@ test.serial(
 )
 
 test.serial('adopting minutes with a correction takes two forms', async (t) => {
-  const {secretary, next} = await setUpMinutesToAdopt(t)
+  const {secretary, meeting, next} = await setUpMinutesToAdopt(t)
+  await (await openRenderedForm(secretary, `${meeting}/minutes/completion`)).submit({completedOn: '18/1/2570'})
   const page = await house().holding(secretary.cookie ?? '')
   const forms = countForms(page)
   await page.goto(`${secretary.url}${next}`)

@@ -19,7 +19,7 @@ const doubles = ['A1', 'A1', 'B1', 'B2', 'C1', 'C2'].map((reference, at) => ({
   amount: 20_000_00 + (at >> 1) * 1_500_00,
 }))
 
-test('on a ledger’s test results, an auditor can draft a finding, explain flagged payments, update the working paper and revoke an explanation', async (t) => {
+test('on a ledger’s test results, an auditor can draft a finding, explain flagged payments, read the explanation in the working paper and revoke it', async (t) => {
   const rows = [...ordinary, ...doubles].map((row, at) => ({...row, number: `PV-${at + 1}`}))
   const {deps, auditor, address} = await setUpEngagementWithLedger(t, 'payments', rows)
   await auditor.client.post(`${address}/tests`)
@@ -66,7 +66,6 @@ test('on a ledger’s test results, an auditor can draft a finding, explain flag
   await check('รายการซ้ำ')
   await page.locator('#found a[href*="/papers/"]').click()
   await check('การทดสอบชุดข้อมูล')
-  await click('ปรับผลให้เป็นปัจจุบัน', 'button')
   await page.getByText('ตรวจใบส่งของแล้ว').first().waitFor()
   await click('รายการซ้ำ')
   await click('ยกเลิกคำอธิบาย')

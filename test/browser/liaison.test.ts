@@ -30,6 +30,7 @@ test.serial(
     ] as const) {
       await page.getByRole('checkbox', {name: field}).check()
       await page.getByLabel(right).check()
+      if (field === 'นามสกุล') await page.getByLabel('ทะเบียนบันทึกไว้ผิดมาแต่แรก').check()
       await page.getByRole('button', {name: 'บันทึกผลการพิจารณา'}).click()
       await page.getByText(text).waitFor()
     }
