@@ -6,6 +6,7 @@ export const testSuiteParts = [
   'embedded',
   'browser-main',
   'mariadb-main',
+  'modules',
   'slow',
   'browser-rest',
   'every-page',
@@ -33,7 +34,8 @@ export function findSuitePart(file: string): TestSuitePart {
   if (file.startsWith('test/browser/every-page')) return 'every-page'
   if (file.startsWith('test/browser/')) return tier === 'main' ? 'browser-main' : 'browser-rest'
   if (tier === 'galera' || tier === 'slow') return tier
-  return tier === 'main' || !isDatabaseTestFile(file) ? 'quick' : 'embedded'
+  if (tier === 'main' || !isDatabaseTestFile(file)) return 'quick'
+  return file.startsWith('test/modules/') ? 'modules' : 'embedded'
 }
 
 /** Returns the part in which a file is repeated on MariaDB, or undefined for a file without a database. */

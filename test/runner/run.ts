@@ -50,6 +50,7 @@ const chosen = ofShard(
   everyFile.filter((file) => names.length === 0 || names.some((name) => matchesTestSelector(file, name))),
 )
 
+const embeddedParts: TestSuitePart[] = ['quick', 'embedded', 'modules', 'slow']
 const browserParts: TestSuitePart[] = ['browser-main', 'browser-rest', 'every-page']
 
 const parsePart = (name: string): TestSuitePart =>
@@ -65,7 +66,7 @@ function requestedParts(): readonly TestSuitePart[] {
   const wantsBrowser =
     names.some((name) => /browser/.test(name)) || chosen.every((file) => matchesTestSelector(file, 'browser'))
   const wantsGalera = chosen.every((file) => file.endsWith('.galera.test.ts'))
-  return wantsGalera ? ['galera'] : ['quick', 'embedded', 'slow', ...(wantsBrowser ? browserParts : [])]
+  return wantsGalera ? ['galera'] : [...embeddedParts, ...(wantsBrowser ? browserParts : [])]
 }
 
 const parts = requestedParts()
@@ -128,13 +129,14 @@ const wholeRunFile: FileInPart = {file: 'test/runner/whole-run.ts', part: 'embed
 const wholeRun = () => together('all tests together', [wholeRunFile])
 
 async function embedded(): Promise<void> {
-  const files = filesOf(['quick', 'embedded', 'slow'])
+  const files = filesOf(embeddedParts)
   if (options.all && filesOf(['slow']).length > 0) {
     if (!(findInstalledProgram('soffice') && findInstalledProgram('pdftotext')))
       skip('papers in Word', byApt('libreoffice-writer poppler-utils fonts-thai-tlwg'))
     if (!findInstalledProgram('nginx')) skip('proxy logs', byApt('nginx'))
   }
-  const hasAllRecords = parts.includes('embedded') && (parts.includes('quick') || options['after-quick'])
+  const hasAllRecords =
+    parts.includes('embedded') && parts.includes('modules') && (parts.includes('quick') || options['after-quick'])
   // Only a whole run starts new records, so that `--failed` can add to those of the last whole run.
   if (isWhole && parts.includes('quick')) rmSync(runRecordsFolder, {recursive: true, force: true})
   mkdirSync(runRecordsFolder, {recursive: true})
