@@ -120,12 +120,10 @@ export async function findAccountByText(db: Reader, text: string) {
   return {meant: found.length === 1 ? found.find(({name}) => isSameName(name, text)) : undefined, found}
 }
 
-/** Lists the unrevoked mandates that were recorded by hand for the holders of the given mandates. */
-export const listManualMandatesOfHolders = (db: Reader, mandateIds: string[]): Promise<MandateTable[]> =>
+/** Lists all mandates of the holders of the given mandates. */
+export const listMandatesOfHolders = (db: Reader, mandateIds: string[]): Promise<MandateTable[]> =>
   db
     .selectFrom('mandate')
     .selectAll()
     .where('accountId', 'in', db.selectFrom('mandate').select('accountId').where('id', 'in', mandateIds))
-    .where('orderId', 'is', null)
-    .where('endedOn', 'is', null)
     .execute()

@@ -307,3 +307,23 @@ test('a correction is not cancelled if that would give the original’s authorit
   await cancel(successor)
   t.is((await hr.client.post(`${refused.order}/enforcement`, {version: '1'})).status, 303)
 })
+
+test('an order in the register is not recorded again by hand, and an overlapping order raises a question', async (t) => {
+  const {office, delegate, recorded, line} = await house(t)
+  await recorded({}, line({matters: ['personnel-order'], agencies: []}))
+  const record = (more: object) =>
+    office.governor.client.post('/mandates', {
+      ...{kind: 'delegated', office: 'governor', unitId: office.id('จังหวัดมุกดาหาร'), accountId: delegate.accountId},
+      ...{position: 'ปลัดจังหวัดมุกดาหาร', orderedOn: '5/1/2570', fromDay: '10/1/2570', confirmed: 'none'},
+      ...more,
+    })
+  for (const orderNumber of ['จังหวัดมุกดาหาร (ทะเบียนเดิม) ที่ ท 1/2570', 'ท ๑/๒๕๗๐', 'ท1'])
+    t.regex((await record({orderNumber})).text, /id="f-orderNumber-error"/, orderNumber)
+  t.regex((await record({orderNumber: 'ท 11/2570'})).text, /ได้รับอำนาจในเรื่องเดียวกันอยู่แล้วตาม[^<]*ท 1\/2570/)
+  t.is((await record({orderNumber: 'ท 11/2570', matters: ['committee-letters']})).status, 303, 'another matter')
+  t.is(
+    (await record({orderNumber: 'ท 12/2570', matters: ['personnel-order'], fromDay: '1/2/2570'})).status,
+    303,
+    'later',
+  )
+})
