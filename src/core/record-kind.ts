@@ -33,9 +33,9 @@ export interface RecordKind {
   href?(subjectId: string): string
   /**
    * Returns a test of which fields the user may see in an event's before and after values. If omitted, all fields are
-   * visible.
+   * visible. `type` is the event's type, and is omitted for the record's current values.
    */
-  fields?(ability: Ability, row: {subjectId: string; unitId: string | null}): (field: string) => boolean
+  fields?(ability: Ability, row: {subjectId: string; unitId: string | null; type?: string}): (field: string) => boolean
   /**
    * Whether a reader from whom `fields` withholds a value is told that an event of this type changed the field. By default
    * the reader is not, because the name of a field can reveal a secret record.

@@ -3,6 +3,7 @@
 
 import {can, canSome, type RecordKind} from '#core'
 import {fileDocumentsPermissionField} from './abilities.ts'
+import {officialNameParts} from './entry/name-history.ts'
 import {loadFormerOfficialNames, loadLatestNameChangeDates} from './official/moment/moment.names.ts'
 import {formatPositionName, officialFileViewSubject, officialPath} from './official/official.ts'
 import {loadOfficialNames, visibleOfficialIds} from './official/official-records.store.ts'
@@ -33,12 +34,18 @@ const fieldAliases: Readonly<Record<string, string>> = {
   statusSince: 'status',
 }
 
+/** Any name in an event can be a former name by now. */
+const eventFieldAliases: Readonly<Record<string, string>> = {
+  ...fieldAliases,
+  ...Object.fromEntries(officialNameParts.map((part) => [part, 'formerNames'])),
+}
+
 /**
  * The restricted fields that every official has. Status, probation, absence and discipline are left out, because their
  * change can reveal a case.
  */
 const ordinaryFields =
-  /^(sex|birthDate|nationalId|enteredOn|retiresOn|position(Number|Type|Level|Since)|salary|education|phone|email)$/
+  /^(title|firstName|surname|sex|birthDate|nationalId|enteredOn|retiresOn|position(Number|Type|Level|Since)|salary|education|phone|email)$/
 
 const official: RecordKind = {
   label: 'official.record',
@@ -46,9 +53,15 @@ const official: RecordKind = {
     canSome(ability, 'read', 'Official') ? visibleOfficialIds(db, ability, field) : null,
   href: officialPath,
   fields:
-    (ability, {subjectId, unitId}) =>
+    (ability, {subjectId, unitId, type}) =>
     (field) =>
-      can(ability, 'read', 'Official', {id: subjectId, unitId}, fieldAliases[field] ?? field),
+      can(
+        ability,
+        'read',
+        'Official',
+        {id: subjectId, unitId},
+        (type ? eventFieldAliases : fieldAliases)[field] ?? field,
+      ),
   // An order's changes are not named, because a secret order can cut a salary.
   namesWithheldField: (type, field) =>
     /\.(corrected|imported|import-reversed)$/.test(type) && ordinaryFields.test(field),

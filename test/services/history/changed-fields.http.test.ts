@@ -63,3 +63,16 @@ test('the trail is filtered by a part of the name of the person who acted', asyn
   t.deepEqual(await listActors('%'), [])
   t.regex((await auditor.client.get('/trail/filters?who=mana')).text, /name="who"[^>]*value="mana"/)
 })
+
+test('the history shows an earlier name only to those who may read former names', async (t) => {
+  const {id, hr, auditor, trail, correct, list} = await setUp(t)
+  await correct({surname: 'สกุลกลาง'})
+  await correct({surname: 'สกุลใหม่'})
+  const {items} = await list()
+  t.is(items[0].fields, 'นามสกุล')
+  t.regex((await hr.client.get(items[0].href)).text, /สกุลกลาง/)
+  for (const path of [`/personnel/officials/${id}`, trail, items[0].href, items[1].href]) {
+    const {status, text} = await auditor.client.get(path)
+    t.deepEqual([status, /สกุลกลาง|ขยันยิ่ง/.test(text)], [200, false], path)
+  }
+})
