@@ -1,6 +1,6 @@
 // Keeps an official's history of names equal to the name in the register, whichever form or file changed that name.
 // The caller locks the officials, checks the permission and writes the new names.
-import type {Listener, Tx} from '#core'
+import {type Listener, type Tx, translator} from '#core'
 import {newId, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {lockOfficials} from '../official/official-batch.store.ts'
@@ -64,7 +64,8 @@ async function correctNameChange(
 
 /**
  * Records the changes of name that arrive in a file. A change starts no earlier than the first appointment and the
- * previous change. It joins a change of the same day, unless HR has stated that one's cause.
+ * previous change. It joins a change of the same day, unless HR has stated that one's cause. A change that was moved to
+ * that day never replaces a name.
  */
 export async function recordNameChanges(tx: Tx, changes: readonly Renaming[], since: Day): Promise<void> {
   for (const {row, values, latest} of await loadRenamed(tx, changes)) {
@@ -72,7 +73,9 @@ export async function recordNameChanges(tx: Tx, changes: readonly Renaming[], si
     const validFrom = [since, enteredOn, latest?.validFrom ?? ''].sort().at(-1) ?? since
     if (latest?.validFrom === validFrom && latest.details.nameCause === null) {
       const former = getNameBeforeChange(latest)
-      if (listChangedParts(row, values).every((part) => values[part] !== former[part])) {
+      const canJoin = (part: keyof OfficialNameParts) =>
+        values[part] !== former[part] && (since === validFrom || row[part] === former[part])
+      if (listChangedParts(row, values).every(canJoin)) {
         await correctNameChange(tx, row, latest, [former, values])
         continue
       }
@@ -94,6 +97,11 @@ export async function recordNameChanges(tx: Tx, changes: readonly Renaming[], si
   }
 }
 
+async function removeNameChange(tx: Tx, {unitId}: OfficialRow, entry: PersonnelEntry, reason: string): Promise<void> {
+  await supersedeEntry(tx.db, entry.id, {at: tx.now, name: tx.actor.name, removed: {reason}})
+  tx.record({...buildEntryEvent('removed', entry, unitId), before: toEntryEventFields(entry), reason})
+}
+
 /** Removes the changes of name that were added at the instant `addedAt`. */
 export async function removeNameChanges(
   tx: Tx,
@@ -101,15 +109,14 @@ export async function removeNameChanges(
   {addedAt, reason}: {addedAt: string; reason: string},
 ): Promise<void> {
   for (const {row, latest} of await loadRenamed(tx, changes)) {
-    if (latest?.recordedAt !== addedAt || latest.deed !== 'added') continue
-    await supersedeEntry(tx.db, latest.id, {at: tx.now, name: tx.actor.name, removed: {reason}})
-    tx.record({...buildEntryEvent('removed', latest, row.unitId), before: toEntryEventFields(latest), reason})
+    if (latest?.recordedAt === addedAt && latest.deed === 'added') await removeNameChange(tx, row, latest, reason)
   }
 }
 
 /**
  * Copies the corrected `parts` of an official's name, such as the surname, into the name entries that have the wrong
- * value. It goes back from the latest entry, and stops where that part was different.
+ * value. It goes back from the latest entry, and stops where that part was different. An entry that no longer changes
+ * the name is removed.
  */
 async function correctHistory(
   tx: Tx,
@@ -123,10 +130,15 @@ async function correctHistory(
     open = open.filter((part) => name[part] === wrong[part])
     return {...name, ...Object.fromEntries(open.map((part) => [part, row[part]]))}
   }
-  return Array.fromAsync(history, (entry) => {
+  const corrected = await Array.fromAsync(history, async (entry) => {
     const next = correct(getNameAfterChange(entry))
-    return open.length > 0 ? correctNameChange(tx, row, entry, [correct(getNameBeforeChange(entry)), next]) : entry
+    if (open.length === 0) return entry
+    const former = correct(getNameBeforeChange(entry))
+    if (listChangedParts(former, next).length > 0) return correctNameChange(tx, row, entry, [former, next])
+    await removeNameChange(tx, row, entry, translator('th')('import.nameRestoredReason'))
+    return []
   })
+  return corrected.flat()
 }
 
 /** Passes a corrected name on to the history of names, and keeps the former names that the search finds up to date. */

@@ -118,6 +118,8 @@ async function applyExportValues(
   if (since === null && rows.some(({about}) => about === 'onlyHere'))
     throw invalidField('since', 'comparison.problem.leftOn')
   if (since !== null && decision.isCorrection) throw invalidField('since', 'comparison.problem.changeOrCorrection')
+  if (since !== null && since > tx.today && rows.some(({about}) => officialNameParts.some((part) => part === about)))
+    throw invalidField('since', 'comparison.problem.nameAhead')
   if (since === null && !decision.isCorrection && rows.some(replacesDatedValue))
     throw invalidField('since', 'comparison.problem.changeOrCorrection')
   const how = {

@@ -146,10 +146,19 @@ test('an imported change of name leaves earlier staff lists as they were, until 
 })
 
 test('an imported change of name does not start before the previous one', async (t) => {
-  const {command, preview, surnameOn} = await registerWithNames(t)
+  const {command, preview, surnameOn, finds} = await registerWithNames(t)
   await command({surname: 'สกุลใหม่'})
   await (await preview({surname: 'สกุลที่สาม'})).post('application', {manner: 'change', since: '1/10/2569'})
   t.deepEqual([await surnameOn('2027-01-14'), await surnameOn('2027-01-15')], ['เดิม', 'ที่สาม'])
+  t.true(await finds('สกุลใหม่'), 'the name in between stays in the history')
+})
+
+test('a change of name is removed when a correction restores the former name', async (t) => {
+  const {hr, id, preview, listEntries} = await registerWithNames(t)
+  await (await preview({surname: 'สกุลใหม่'})).post('application', {manner: 'change', since: '1/10/2569'})
+  t.is((await listEntries()).length, 1)
+  t.is((await postOfficialCorrection(hr, id, {surname: 'สกุลเดิม', unusualConfirmed: 'yes'})).status, 303)
+  t.deepEqual(await listEntries(), [])
 })
 
 test('HR can correct the spelling of names in the import that promotes people', async (t) => {

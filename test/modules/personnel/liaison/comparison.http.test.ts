@@ -107,7 +107,7 @@ test('accepting a value from the national personnel system (DPIS) corrects the p
 test('a name from the national personnel system is a change from a date, unless HR says that it is a correction', async (t) => {
   const {hr, compare, decide, file, official} = await desk(t)
   const at = await compare([{...same, per_surname: 'ใจงาม'}])
-  t.regex((await decide(at, {right: 'theirs'})).text, /id="f-since-error"/)
+  for (const since of ['', '5/3/2570']) t.regex((await decide(at, {right: 'theirs', since})).text, /id="f-since-error"/)
   t.is((await decide(at, {right: 'theirs', since: '1/10/2569'})).status, 303)
   t.like(await file(), {surname: 'ใจงาม', formerNames: `${official.firstName} ${official.surname}`})
   const listOn = async (day: string) =>
