@@ -1,6 +1,7 @@
 import {defineInvariant, type Violation} from '#core'
 import {type MandateTable, parseMandateAgencies, parseMandateDocumentTypes} from '#services/accounts'
-import {type Day, toIdentifierComparisonKey} from '#thai'
+import {registerYear} from '#services/registers'
+import {arabicDigits, type Day} from '#thai'
 import {listMandatesOfHolders} from './mandate.store.ts'
 import {mandateEndDate} from './mandate.ts'
 
@@ -9,7 +10,7 @@ type MandateState = {
 } & {
   /** The number of other mandates with the same holder, order and terms. */
   duplicateCount?: number
-  /** Whether a personnel order with the same number and date gave the holder this authority. */
+  /** Whether a personnel order with the same number and year gave the holder this authority. */
   isInRegister?: boolean
   /** The holder's mandates from other orders that cover the same matter and agency on some day. */
   overlapping?: readonly Pick<MandateTable, 'id' | 'orderNumber'>[]
@@ -21,9 +22,12 @@ const toTermsKey = (row: MandateTable): string =>
     [row.fromDay, row.toDay, row.matters, row.amountLimit, row.agencies],
   ])
 
-/** Identifies an order by its date and running number, because people cite its issuer and year in several ways. */
-const toOrderKey = ({orderNumber, orderedOn}: MandateTable): string =>
-  `${orderedOn} ${/(\d+)(?:\/\d+)?\D*$/.exec(toIdentifierComparisonKey(orderNumber))?.[1] ?? orderNumber}`
+/** Identifies an order by its running number and the last two digits of its year, because people cite it in many ways. */
+function toOrderKey({orderNumber, orderedOn}: MandateTable): string {
+  const text = arabicDigits(orderNumber)
+  const [, number, year] = /(\d+) *[/-] *(?:25)?(\d\d)(?!\d)/.exec(text) ?? /(\d+)/.exec(text) ?? []
+  return number ? `${Number(number)}/${Number(year ?? registerYear(orderedOn) % 100)}` : text
+}
 
 function overlaps(one: MandateTable, other: MandateTable): boolean {
   const firstDay = one.fromDay > other.fromDay ? one.fromDay : other.fromDay

@@ -317,8 +317,15 @@ test('an order in the register is not recorded again by hand, and an overlapping
       ...{position: 'ปลัดจังหวัดมุกดาหาร', orderedOn: '5/1/2570', fromDay: '10/1/2570', confirmed: 'none'},
       ...more,
     })
-  for (const orderNumber of ['จังหวัดมุกดาหาร (ทะเบียนเดิม) ที่ ท 1/2570', 'ท ๑/๒๕๗๐', 'ท1'])
+  for (const orderNumber of [
+    'จังหวัดมุกดาหาร (ทะเบียนเดิม) ที่ ท 1/2570',
+    'ท ๑/๒๕๗๐',
+    'ท1',
+    'ท 1-70',
+    'ท 1/2570 ลงวันที่ 5 มกราคม 2570',
+  ])
     t.regex((await record({orderNumber})).text, /id="f-orderNumber-error"/, orderNumber)
+  t.regex((await record({orderNumber: 'ท 1/2570', orderedOn: '4/1/2570'})).text, /id="f-orderNumber-error"/)
   t.regex((await record({orderNumber: 'ท 11/2570'})).text, /ได้รับอำนาจในเรื่องเดียวกันอยู่แล้วตาม[^<]*ท 1\/2570/)
   t.is((await record({orderNumber: 'ท 11/2570', matters: ['committee-letters']})).status, 303, 'another matter')
   t.is(
