@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {onceOf} from '../../../../support/database.ts'
 import {watchForAuditTrailGaps} from '../../../../support/history/trail-gaps.ts'
 import {listWithdrawalLinks, resubmitForm} from '../../../../support/modules/audit/audit-corrections.ts'
 import {pageText} from '../../../../support/modules/audit/audit-figures.ts'
@@ -44,7 +45,7 @@ test('amounts entered with follow-ups are added up, each in the period of its re
   t.is(await readTotal(), 10_000, 'a withdrawn follow-up takes its receipt with it')
 })
 
-test('a receipt can be entered late, corrected and withdrawn', async (t) => {
+onceOf(test)('a receipt can be entered late, corrected and withdrawn', async (t) => {
   const {deps, chief, finding, addReceipt, listReceiptPaths, readRepaid, readTotal} = await setUpDebt(t, 5_000_00)
   const writes = await watchForAuditTrailGaps(deps)
   await addReceipt({receivedOn: '1/3/2570', amount: '10,000', reference: '12/2570'})
