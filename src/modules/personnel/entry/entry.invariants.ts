@@ -1,7 +1,10 @@
 import {defineInvariant, type Violation} from '#core'
-import {type Day, endOfTime} from '#thai'
+import {type Day, endOfTime, fullName} from '#thai'
+import {loadNameChangeEntries} from './entry.store.ts'
+import {listEntriesAsOf, type PersonnelEntry} from './entry.ts'
 import {listOfficialsOfEntries, loadEntryDates} from './entry-dates.store.ts'
 import {findEntryKind} from './entry-kind.ts'
+import {getNameAfterChange, getNameBeforeChange} from './name-history.ts'
 
 type DatedEntry = {entryId: string; kind: string; validFrom: Day | null; validTo: Day | null}
 
@@ -35,5 +38,26 @@ export const entryDateOrder = defineInvariant({
         })
     }
     return violations
+  },
+})
+
+/** A change of name starts from the name that the previous change gave. The office may not know of a change between them. */
+export const nameSuccession = defineInvariant({
+  name: 'personnel.names',
+  record: 'Official',
+  table: 'official',
+  correctedBy: 'correct',
+  touchedBy: {hears: ['OfficialEntry'], ids: listOfficialsOfEntries},
+  load: async (db, ids) => [...(await loadNameChangeEntries(db, ids))].map(([id, entries]) => ({id, entries})),
+  check({entries}: {entries: readonly PersonnelEntry[]}, today) {
+    const latestFirst = listEntriesAsOf(entries, {shape: 'succession'}, {asOf: today, knownOn: null})
+    return latestFirst.flatMap(({entry}, at): Violation[] => {
+      const previous = latestFirst[at + 1]?.entry
+      if (!previous) return []
+      const former = fullName(getNameBeforeChange(entry))
+      const given = fullName(getNameAfterChange(previous))
+      const message = {key: 'entry.problem.namesDiffer', values: {day: entry.validFrom ?? today, former, given}}
+      return former === given ? [] : [{key: `${previous.entryId} ${entry.entryId}`, message, asks: true}]
+    })
   },
 })

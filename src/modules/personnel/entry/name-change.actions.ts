@@ -80,21 +80,30 @@ export async function recordNameChanges(tx: Tx, changes: readonly Renaming[], si
         continue
       }
     }
-    const entry: PersonnelEntry = {
-      ...buildRowMetadata(tx),
-      entryId: newId(),
-      officialId: row.id,
-      kind: 'name',
-      validFrom,
-      validTo: null,
-      details: {...toNameChangeDetails(row, values), nameCause: null, nameDocument: null},
-      deed: 'added',
-      reason: null,
-      version: 1,
-    }
-    await insertEntry(tx.db, entry)
-    tx.record({...buildEntryEvent('recorded', entry, row.unitId), after: toEntryEventFields(entry)})
+    await addNameChange(tx, row, validFrom, {...toNameChangeDetails(row, values), nameCause: null, nameDocument: null})
   }
+}
+
+async function addNameChange(
+  tx: Tx,
+  row: OfficialRow,
+  validFrom: Day | null,
+  details: PersonnelEntry['details'],
+): Promise<void> {
+  const entry: PersonnelEntry = {
+    ...buildRowMetadata(tx),
+    entryId: newId(),
+    officialId: row.id,
+    kind: 'name',
+    validFrom,
+    validTo: null,
+    details,
+    deed: 'added',
+    reason: null,
+    version: 1,
+  }
+  await insertEntry(tx.db, entry)
+  tx.record({...buildEntryEvent('recorded', entry, row.unitId), after: toEntryEventFields(entry)})
 }
 
 async function removeNameChange(tx: Tx, {unitId}: OfficialRow, entry: PersonnelEntry, reason: string): Promise<void> {
@@ -102,14 +111,18 @@ async function removeNameChange(tx: Tx, {unitId}: OfficialRow, entry: PersonnelE
   tx.record({...buildEntryEvent('removed', entry, unitId), before: toEntryEventFields(entry), reason})
 }
 
-/** Removes the changes of name that were added at the instant `addedAt`. */
-export async function removeNameChanges(
+/** Removes the changes of name that were added at the instant `at`, and adds those again that were removed then. */
+export async function undoNameChanges(
   tx: Tx,
   changes: readonly Renaming[],
-  {addedAt, reason}: {addedAt: string; reason: string},
+  {at, reason}: {at: string; reason: string},
 ): Promise<void> {
-  for (const {row, latest} of await loadRenamed(tx, changes)) {
-    if (latest?.recordedAt === addedAt && latest.deed === 'added') await removeNameChange(tx, row, latest, reason)
+  const renamed = await loadRenamed(tx, changes)
+  const versions = await loadNameChangeEntries(tx.db, pluckIds(renamed.map(({row}) => row)))
+  for (const {row, latest} of renamed) {
+    if (latest?.recordedAt === at && latest.deed === 'added') await removeNameChange(tx, row, latest, reason)
+    for (const {removed, supersededAt, validFrom, details} of versions.get(row.id) ?? [])
+      if (removed === 1 && supersededAt === at) await addNameChange(tx, row, validFrom, details)
   }
 }
 

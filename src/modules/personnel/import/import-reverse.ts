@@ -4,7 +4,7 @@ import {can, type Deps, type Tx, transact, translator} from '#core'
 import {conflict, pluckIds, Refusal} from '#lib'
 import {officialsWithAccount} from '#services/accounts'
 import type {JobResult, JobRun} from '#services/jobs'
-import {removeNameChanges} from '../entry/name-change.actions.ts'
+import {undoNameChanges} from '../entry/name-change.actions.ts'
 import {lockOfficials} from '../official/official-batch.store.ts'
 import {type OfficialRow, pickOfficialValues} from '../official/official-row.ts'
 import {personnelImports, selectConflictingImportRows, selectImportRows} from './import.store.ts'
@@ -114,7 +114,7 @@ async function restoreAll(
     })
   }
   const reason = translator('th')('import.undoneReason')
-  await removeNameChanges(tx, restored, {addedAt: appliedAt, reason})
+  await undoNameChanges(tx, restored, {at: appliedAt, reason})
   await restoreOfficials(tx.db, restored, {since: appliedAt, now: tx.now})
 }
 

@@ -38,7 +38,12 @@ async function register(t: ExecutionContext, first: Cells = {}) {
       await runJobs(deps)
       return answer
     }
-    return {post, html: (await hr.get(path)).text}
+    async function chooseWorkbook() {
+      const {action, form, questions} = (await hr.getJson(path)).json().reading
+      await hr.post(action, {version: String(form.version), [questions[0].field.name]: 'workbook'})
+      await runJobs(deps)
+    }
+    return {post, chooseWorkbook, html: (await hr.get(path)).text}
   }
   return {
     deps,
@@ -159,6 +164,30 @@ test('a change of name is removed when a correction restores the former name', a
   t.is((await listEntries()).length, 1)
   t.is((await postOfficialCorrection(hr, id, {surname: 'สกุลเดิม', unusualConfirmed: 'yes'})).status, 303)
   t.deepEqual(await listEntries(), [])
+})
+
+test('undoing the import that restored a former name brings the change of name back', async (t) => {
+  const {preview, listEntries, surnameOn} = await registerWithNames(t)
+  await (await preview({surname: 'สกุลใหม่'})).post('application', {manner: 'change', since: '1/10/2569'})
+  const {post, chooseWorkbook} = await preview({surname: 'สกุลเดิม'})
+  await chooseWorkbook()
+  await post('application', {manner: 'correction'})
+  t.deepEqual(await listEntries(), [])
+  await post('reversal')
+  t.deepEqual([await surnameOn('2026-09-30'), await surnameOn('2026-10-01')], ['เดิม', 'ใหม่'])
+})
+
+test('a backdated change of name that does not fit the history raises a question', async (t) => {
+  const {hr, id, preview, listEntries} = await registerWithNames(t)
+  await (await preview({surname: 'สกุลใหม่'})).post('application', {manner: 'change', since: '1/10/2569'})
+  const add = async (formerSurname: string, newSurname: string) => {
+    const [{formerTitle, formerFirstName}] = await listEntries()
+    const same = {formerTitle, formerFirstName, newTitle: formerTitle, newFirstName: formerFirstName}
+    const typed = {...same, formerSurname, newSurname, nameCause: 'choice', validFrom: '1/6/2569', confirmed: 'none'}
+    return hr.post(`/personnel/officials/${id}/entries/name`, typed)
+  }
+  t.regex((await add('สกุลใหม่', 'สกุลที่สาม')).text, /ชื่อเดิมคือ[^<]*สกุลเดิม แต่[^<]*สกุลที่สาม/)
+  t.is((await add('สกุลแรก', 'สกุลเดิม')).status, 303)
 })
 
 test('HR can correct the spelling of names in the import that promotes people', async (t) => {
