@@ -428,7 +428,7 @@ test('a file’s history shows only the fields that the reader may see', async (
     salary: '27,000',
     salaryManner: 'correction',
     nationalId: fakeNationalId(5),
-    surname: 'ใจงาม',
+    phone: '042 000 777',
     reason: 'เงินเดือนเดิมผิด',
   })
   const officer = (await at.client.getJson(at.address)).json()
@@ -438,7 +438,7 @@ test('a file’s history shows only the fields that the reader may see', async (
   t.is(officer.identity.masked, `x-xxxx-xxxxx-${fakeNationalId(5).slice(10, 12)}-${fakeNationalId(5).slice(12)}`)
   const {cookie} = await createTestPerson(at.deps, {roles: ['unit-head'], unitId: at.unitId})
   const head = await at.client.as(cookie).getJson(at.address)
-  t.true(head.json().history.events[0].note.includes('ใจงาม'))
+  t.true(head.json().history.events[0].note.includes('777'))
   for (const hidden of ['25,470', '27,000', 'เข้ารหัสไว้', 'เงินเดือนเดิมผิด']) t.false(head.text.includes(hidden), hidden)
 })
 
