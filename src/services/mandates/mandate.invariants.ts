@@ -1,7 +1,7 @@
 import {defineInvariant, type Violation} from '#core'
 import {type MandateTable, parseMandateAgencies, parseMandateDocumentTypes} from '#services/accounts'
 import {registerYear} from '#services/registers'
-import {arabicDigits, type Day} from '#thai'
+import {arabicDigits, type Day, toIdentifierComparisonKey} from '#thai'
 import {listMandatesOfHolders} from './mandate.store.ts'
 import {mandateEndDate} from './mandate.ts'
 
@@ -22,11 +22,14 @@ const toTermsKey = (row: MandateTable): string =>
     [row.fromDay, row.toDay, row.matters, row.amountLimit, row.agencies],
   ])
 
-/** Identifies an order by its running number and the last two digits of its year, because people cite it in many ways. */
+/**
+ * Identifies an order by its running number and the last two digits of its year. Unlike `parseDocumentNumber`, it
+ * ignores the words around them, such as the issuer and the date.
+ */
 function toOrderKey({orderNumber, orderedOn}: MandateTable): string {
   const text = arabicDigits(orderNumber)
-  const [, number, year] = /(\d+) *[/-] *(?:25)?(\d\d)(?!\d)/.exec(text) ?? /(\d+)/.exec(text) ?? []
-  return number ? `${Number(number)}/${Number(year ?? registerYear(orderedOn) % 100)}` : text
+  const [, number, year] = /(\d+) *[/-] *(?:25)?(\d\d)(?!\d)/.exec(text) ?? /(\d[\d/]*)/.exec(text) ?? []
+  return number ? `${toIdentifierComparisonKey(number)}/${Number(year ?? registerYear(orderedOn) % 100)}` : text
 }
 
 function overlaps(one: MandateTable, other: MandateTable): boolean {

@@ -334,3 +334,16 @@ test('an order in the register is not recorded again by hand, and an overlapping
     'later',
   )
 })
+
+test('two orders whose numbers share a ministry’s code are different orders', async (t) => {
+  const {office, delegate, recorded, line, deps} = await house(t)
+  await recorded({}, line({matters: ['personnel-order']}))
+  await deps.db.updateTable('mandate').set({orderNumber: 'มท 0208/145'}).execute()
+  const record = (orderNumber: string) =>
+    office.governor.client.post('/mandates', {
+      ...{kind: 'delegated', office: 'governor', unitId: office.id('จังหวัดมุกดาหาร'), accountId: delegate.accountId},
+      ...{position: 'ปลัดจังหวัดมุกดาหาร', orderedOn: '5/1/2570', fromDay: '10/1/2570', matters: ['committee-letters']},
+      orderNumber,
+    })
+  t.deepEqual([(await record('มท 0208/145')).status, (await record('มท 0208/146')).status], [422, 303])
+})
