@@ -34,7 +34,7 @@ const fieldAliases: Readonly<Record<string, string>> = {
   statusSince: 'status',
 }
 
-/** Any name in an event can be a former name by now. */
+/** Names in the history need the permission for former names, because the official may have been renamed since. */
 const eventFieldAliases: Readonly<Record<string, string>> = {
   ...fieldAliases,
   ...Object.fromEntries(officialNameParts.map((part) => [part, 'formerNames'])),

@@ -41,7 +41,10 @@ export const entryDateOrder = defineInvariant({
   },
 })
 
-/** A change of name starts from the name that the previous change gave. The office may not know of a change between them. */
+/**
+ * The former name in a change of name equals the new name in the previous change. A difference only raises a question,
+ * because the office may have no record of a change between the two.
+ */
 export const nameSuccession = defineInvariant({
   name: 'personnel.names',
   record: 'Official',
@@ -54,10 +57,13 @@ export const nameSuccession = defineInvariant({
     return latestFirst.flatMap(({entry}, at): Violation[] => {
       const previous = latestFirst[at + 1]?.entry
       if (!previous) return []
-      const former = fullName(getNameBeforeChange(entry))
-      const given = fullName(getNameAfterChange(previous))
-      const message = {key: 'entry.problem.namesDiffer', values: {day: entry.validFrom ?? today, former, given}}
-      return former === given ? [] : [{key: `${previous.entryId} ${entry.entryId}`, message, asks: true}]
+      const formerName = fullName(getNameBeforeChange(entry))
+      const previousNewName = fullName(getNameAfterChange(previous))
+      const message = {
+        key: 'entry.problem.namesDiffer',
+        values: {day: entry.validFrom ?? today, formerName, previousNewName},
+      }
+      return formerName === previousNewName ? [] : [{key: `${previous.entryId} ${entry.entryId}`, message, asks: true}]
     })
   },
 })

@@ -111,7 +111,7 @@ async function removeNameChange(tx: Tx, {unitId}: OfficialRow, entry: PersonnelE
   tx.record({...buildEntryEvent('removed', entry, unitId), before: toEntryEventFields(entry), reason})
 }
 
-/** Removes the changes of name that were added at the instant `at`, and adds those again that were removed then. */
+/** Undoes an import's effect on the history of names. `at` is the time at which the import was applied. */
 export async function undoNameChanges(
   tx: Tx,
   changes: readonly Renaming[],
