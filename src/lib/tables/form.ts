@@ -125,6 +125,8 @@ export type Column<F extends string = string> = {
    * plausible.
    */
   fits?(day: Day, beside: (field: F) => Day | null): boolean
+  /** Marks a column that holds only the sign of a row's amount. A total can have a sign too, so it does not make a record. */
+  isSign?: boolean
   /** If no heading matches this column, the table's first unassigned column is used. */
   first?: boolean
 }

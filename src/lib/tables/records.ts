@@ -54,6 +54,7 @@ export function* iterateTableRecords(
   const layout = buildRowLayout(found, form)
   const merged = createMergeFiller(found)
   const head = listHeadingRows(found, layout)
+  const withoutSign = createSignRemover(found, layout)
   let last: TableRecord | undefined
   let carried: InheritedValues = {}
   let lines: string[] = []
@@ -81,7 +82,7 @@ export function* iterateTableRecords(
       ? 'headings'
       : isFurther
         ? 'record'
-        : classifyTableRow(row, whole, layout, noted)
+        : classifyTableRow(withoutSign(row), whole, layout, noted)
     if (kind === 'record' || kind === 'vacant') above = withoutDitto(whole, above)
     if (kind !== 'blank' && kind !== 'headings') keysAbove = kind === 'record' ? above : []
     if (kind === 'record') {
@@ -116,6 +117,16 @@ function isFurtherRecord(row: Row, cells: readonly Cell[], {matched}: Table, lay
   return (
     hasKnownWord || (isComplete && !startsLikeFootnote(row) && classifyTableRow(row, cells, layout, null) !== 'total')
   )
+}
+
+/** Creates a function that empties a row's sign (`isSign`), unless the table has only signs and amounts. */
+function createSignRemover({matched}: Table, {read, money}: TableRowLayout): (row: Row) => Row {
+  const {column, at = 0} = matched.find((each) => each.column?.isSign) ?? {}
+  const signs = column && read.length > money.length + 1 ? getColumnAllowedValues(column) : null
+  return (row) =>
+    signs && typeof signs.read(cleanCell(row.cells[at]), '') === 'string'
+      ? {...row, cells: row.cells.with(at, null)}
+      : row
 }
 
 const fillKeys = (cells: readonly Cell[], above: readonly Cell[], {keys}: TableRowLayout): Cell[] =>

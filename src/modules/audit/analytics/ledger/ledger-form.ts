@@ -2,14 +2,17 @@
 // (government procurement) and manual registers.
 import type {Column, ImportTableDefinition, KnownTableLayout} from '#lib/tables'
 import {type LedgerField, type LedgerKind, maxLedgerRows} from './ledger.ts'
+import {sideMarkColumn, sideWords} from './side-marks.ts'
 
 /**
  * The columns that an imported ledger can have. A balance may be split into debit and credit, and a document number may
  * have a separate `book` number. Exports of e-GP, the government procurement system, add `subOffice` and `methodGroup`.
  * In the procurement form สขร.1, `award` holds the winner and price, and `contract` the contract's number and date.
+ * `side` marks the amount as a debit or a credit.
  */
 export type LedgerImportField =
   | LedgerField
+  | 'side'
   | 'book'
   | 'subOffice'
   | 'methodGroup'
@@ -86,12 +89,11 @@ const office = column('office', 'text', [
   'Office',
 ])
 
-const sides = {debit: '(?:เดบิต|เดบิท|debit|dr)', credit: '(?:เครดิต|เครดิท|credit|cr)'}
 const opening = '(?:(?:ยอด|คงเหลือ)*ยกมา|(?:ยอด|คงเหลือ)*ต้นงวด|opening(?:balance)?)'
 const closing = '(?:(?:ยอด|คงเหลือ)*ยกไป|(?:ยอด|คงเหลือ)*ปลายงวด|(?:ยอด)?คงเหลือ|closing(?:balance)?|balance)'
 const anchoredPattern = (...patterns: string[]) => new RegExp(`^${patterns.join('')}$`)
-const debit = column('debit', 'money', ['เดบิต', anchoredPattern(sides.debit)])
-const credit = column('credit', 'money', ['เครดิต', anchoredPattern(sides.credit)])
+const debit = column('debit', 'money', ['เดบิต', anchoredPattern(sideWords.debit)])
+const credit = column('credit', 'money', ['เครดิต', anchoredPattern(sideWords.credit)])
 
 const buying = '(?:ใน|การ|จัด|ซื้อ|จ้าง|หรือ|และ)*'
 const winner = '(?:ราย)?(?:ชื่อ)?ผู้(?:ที่)?(?:ชนะ(?:การเสนอราคา)?|ได้รับ(?:การ)?คัดเลือก|ประกอบการ)'
@@ -161,6 +163,7 @@ const columns: Record<LedgerKind, readonly Column<LedgerImportField>[]> = {
     description(),
     office,
     amount('จำนวนเงิน', /^(?:จำนวนเงิน|ยอด)(?:ที่)?(?:ขอ)?(?:เบิก|จ่าย|เบิกจ่าย)$/, /^(?:จำนวนเงิน|ยอด|จ่าย)(?:ขอรับ|สุทธิ)$/),
+    sideMarkColumn,
   ],
   contracts,
   vouchers: [
@@ -174,6 +177,7 @@ const columns: Record<LedgerKind, readonly Column<LedgerImportField>[]> = {
     debit,
     credit,
     {...amount('จำนวนเงิน'), needed: false},
+    sideMarkColumn,
   ],
   fuel: [
     number('เลขที่เอกสาร', /^(?:เลขที่)?(?:ใบสั่งจ่าย|ใบสั่งซื้อ|ใบเบิก|บิล|ใบเสร็จ)(?!.*เล่มที่$)/, 'เล่มที่/เลขที่'),
@@ -195,19 +199,21 @@ const columns: Record<LedgerKind, readonly Column<LedgerImportField>[]> = {
       needed: true,
       fallback: ['จำนวนเงินยืม', 'จำนวนเงิน', ...amountHeadings],
     }),
+    sideMarkColumn,
   ],
   trialBalance: [
     column('account', 'code', [...accountNames, 'เลขที่บัญชี', 'รหัส'], {needed: true, key: true}),
     column('description', 'text', ['ชื่อบัญชี', 'ชื่อบัญชีแยกประเภท', 'รายการ', 'Account name'], {key: true}),
     office,
     column('opening', 'money', ['ยอดยกมา', anchoredPattern(opening)]),
-    column('openingDebit', 'money', ['ยอดยกมา เดบิต', anchoredPattern(opening, sides.debit)]),
-    column('openingCredit', 'money', ['ยอดยกมา เครดิต', anchoredPattern(opening, sides.credit)]),
+    column('openingDebit', 'money', ['ยอดยกมา เดบิต', anchoredPattern(opening, sideWords.debit)]),
+    column('openingCredit', 'money', ['ยอดยกมา เครดิต', anchoredPattern(opening, sideWords.credit)]),
     debit,
     credit,
     column('amount', 'money', ['ยอดยกไป', anchoredPattern(closing)]),
-    column('closingDebit', 'money', ['ยอดยกไป เดบิต', anchoredPattern(closing, sides.debit)]),
-    column('closingCredit', 'money', ['ยอดยกไป เครดิต', anchoredPattern(closing, sides.credit)]),
+    sideMarkColumn,
+    column('closingDebit', 'money', ['ยอดยกไป เดบิต', anchoredPattern(closing, sideWords.debit)]),
+    column('closingCredit', 'money', ['ยอดยกไป เครดิต', anchoredPattern(closing, sideWords.credit)]),
   ],
 }
 

@@ -1,4 +1,5 @@
 // The job that parses a ledger's file and stores its rows. A rerun replaces the rows stored before.
+
 import {createHash, hash} from 'node:crypto'
 import {type Deps, transact} from '#core'
 import {allocateReleasableBuffer, orNotFound, Refusal, releaseBuffer} from '#lib'
@@ -11,6 +12,7 @@ import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
 import {deleteLedgerRowBatch, insertLedgerRows, ledgers} from './ledger.store.ts'
 import {getLedgerReconciliationField, ledgerFields, ledgerPath, moneyFields} from './ledger.ts'
 import type {LedgerParseOptions, ParsedLedger, ParsedLedgerRow} from './read-rows.ts'
+import {applySideMark} from './side-marks.ts'
 import type {LedgerTable, NewLedgerRow} from './tables.ts'
 
 /**
@@ -19,7 +21,7 @@ import type {LedgerTable, NewLedgerRow} from './tables.ts'
  */
 export function createLedgerAccumulator(
   ledgerId: string,
-  {fields: present, turned}: Pick<ParsedLedger, 'fields' | 'turned'>,
+  {fields: present, turned, marks}: Pick<ParsedLedger, 'fields' | 'turned' | 'marks'>,
 ) {
   const hasSides = present.includes('debit') || present.includes('credit')
   const isDerived = hasSides && !present.includes('amount')
@@ -37,8 +39,8 @@ export function createLedgerAccumulator(
      * @throws Refusal invalid if the totals exceed the safe integer range
      */
     add(read: ParsedLedgerRow): NewLedgerRow {
-      const row = {ledgerId, line: ++rowCount, ...read}
-      for (const field of turned) row[field] &&= -row[field]
+      const row = {ledgerId, line: ++rowCount, ...(marks ? applySideMark(read, marks) : read)}
+      for (const field of read.side ? [] : turned) row[field] &&= -row[field]
       if (isDerived && !/"(?:opening|debit|credit)":/.test(row.unread ?? ''))
         row.amount = (row.opening ?? 0) + (row.debit ?? 0) - (row.credit ?? 0)
       for (const field of moneyFields) {

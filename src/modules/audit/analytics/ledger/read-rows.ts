@@ -19,21 +19,24 @@ import {parseContractAwardCell, parseContractCell} from './joint-cells.ts'
 import {type LedgerField, type LedgerKind, ledgerFields, maxLedgerRows} from './ledger.ts'
 import {buildLedgerImportDefinition, type LedgerImportField} from './ledger-form.ts'
 import {pickProcurementMethodText} from './procurement.ts'
+import {createSideMarkReader, type LedgerSide, type SideMarks} from './side-marks.ts'
 import type {NewLedgerRow} from './tables.ts'
 
-export type ParsedLedgerRow = Omit<NewLedgerRow, 'ledgerId' | 'line'>
+export type ParsedLedgerRow = Omit<NewLedgerRow, 'ledgerId' | 'line'> & {side?: LedgerSide}
 
 export type LedgerParseOptions = {kind: LedgerKind; target?: ImportTarget; answers: ImportAnswers; today: Day}
 
 /**
  * A parsed ledger file. `pieces` holds its rows (`ParsedLedgerRow`), packed into binary chunks. `turned` lists the
- * columns in which the file writes all amounts as negative numbers. The caller must still reverse those signs.
+ * columns in which the file writes all amounts as negative numbers. The caller must still reverse those signs, and
+ * apply the `marks` if the file has a column of debit and credit marks.
  */
 export type ParsedLedger = {
   kind: LedgerKind
   reading: TableReadReport
   fields: LedgerField[]
   turned: ('credit' | 'amount')[]
+  marks: SideMarks | null
   pieces: Uint8Array[]
 }
 
@@ -60,6 +63,7 @@ export function parseLedgerRows(
   let parted = 0
   let otherDays = 0
   const partyNo = partyNumbers()
+  const markReader = createSideMarkReader(kind)
   function add(row: ParsedLedgerRow): void {
     if (pieces.length * rowsPerPackedBlock + rows.length >= maxLedgerRows) throw tooManyRowsRefusal(maxLedgerRows)
     if (row.party !== null) row.partyNo = partyNo(row.party)
@@ -69,20 +73,24 @@ export function parseLedgerRows(
     }
     above = row
     if (row.credit) signs.credit.add(Math.sign(row.credit))
-    if (row.amount) signs.amount.add(Math.sign(row.amount))
+    if (row.amount && !row.side) signs.amount.add(Math.sign(row.amount))
     if (rows.push(row) < rowsPerPackedBlock) return
     pieces.push(stow(packRows(rows)))
     rows = []
   }
   const reading = readLargeTable(sheets, form, {answers, today}, (read) => {
     if (dayField(read) !== 'day') otherDays += 1
-    if (!read.values.award && !read.values.contract) return add(rowOf(read))
-    const awarded = splitRowByWinner(rowOf(read), read)
+    const row = rowOf(read)
+    markReader.read(row, read)
+    if (!read.values.award && !read.values.contract) return add(row)
+    const awarded = splitRowByWinner(row, read)
     if (awarded.length > 1) parted += 1
     awarded.forEach(add)
   })
   if (rows.length > 0) pieces.push(stow(packRows(rows)))
   const input = new Set(reading.questions.flatMap(({samples, answer}) => (samples && answer ? fieldsOf(answer) : [])))
+  const {marks, remarks: aboutMarks} = markReader.finish(reading.sheets)
+  if (marks?.fillsSides) input.add('debit').add('credit')
   const mayTurn = kind === 'trialBalance' ? (['credit'] as const) : (['credit', 'amount'] as const)
   const remark = (name: string, applies: boolean, rows = 0) =>
     applies ? [{problem: {key: `ledger.remark.${name}`, values: {rows}}}] : []
@@ -92,12 +100,14 @@ export function parseLedgerRows(
     ...remark('carried', carried > 0, carried),
     ...remark('otherDays', otherDays > 0, otherDays),
     ...remark('parted', parted > 0, parted),
+    ...aboutMarks,
   ]
   return {
     kind,
     reading: {...reading, remarks: [...reading.remarks, ...remarks]},
     fields: ledgerFields.filter((field) => input.has(field)),
     turned: mayTurn.filter((field) => signs[field].has(-1) && !signs[field].has(1)),
+    marks,
     pieces,
   }
 }
@@ -122,6 +132,8 @@ const isContinuationRow = ({number, day, unread}: ParsedLedgerRow): boolean =>
   number === null && day === null && !/"(?:number|day)":/.test(unread ?? '')
 
 const contributions: Record<string, LedgerField[]> = {
+  // A mark is not stored. `side-marks.ts` gives the amount its sign, or makes it unreadable.
+  side: [],
   book: ['number'],
   subOffice: ['office'],
   methodGroup: ['method'],

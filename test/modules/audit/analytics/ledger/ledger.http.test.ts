@@ -222,3 +222,37 @@ test.serial('a long description is stored whole, and a name that is too long is 
   t.regex(stored[2]?.unread ?? '', /"party"/)
   t.true((await client.get(path)).text.includes(description))
 })
+
+test.serial(
+  'a ledger with debit and credit marks reconciles with its net, and its credits are tested as negative',
+  async (t) => {
+    const {deps, client, page, send, tie} = await desk(t)
+    const {headings, rows} = payments(4)
+    const cells = [
+      [1000, 'S'],
+      [1000, 'H'],
+      [500, 'S'],
+      [70, 'X'],
+    ]
+    const marked = {headings: [...headings, 'S/H'], rows: rows.map((row, at) => [...row.slice(0, 3), ...cells[at]!])}
+    const path = await send(workbookWithLayouts(marked))
+    t.regex((await client.get(path)).text, /เป็นยอดสุทธิ 500 บาท.*แถวที่ 5\) ที่ใช้เครื่องหมาย “X”/s)
+    for (const [answer, total] of [
+      ['unread', 2570_00],
+      ['side', 500_00],
+    ] as const) {
+      await answerImportQuestions(client, path, {'S/H': answer})
+      await runJobs(deps)
+      t.like(await page(path), {total})
+    }
+    t.is((await tie(path, {controlTotal: '2,500', controlSource: 'งบทดลอง'})).status, 422)
+    t.is((await tie(path, {controlTotal: '500', controlSource: 'งบทดลอง'})).location, path)
+    await client.post(`${path}/tests`)
+    await runJobs(deps)
+    const tests: {kind: string; hits: number}[] = (await page(`${path}/tests`)).groups.flatMap(
+      (it: {tests: []}) => it.tests,
+    )
+    const hits = Object.fromEntries(tests.map(({kind, hits}) => [kind, hits]))
+    t.like(hits, {notPositive: 1, unreadCells: 1})
+  },
+)
