@@ -201,6 +201,10 @@
 -- 0215-invariants-and-proposed-texts
 -- 0216-finding-receipts
 -- 0217-verdict-reason
+-- 0218-engagement-agencies
+-- 0219-follow-up-rounds
+-- 0220-annual-report-main-findings
+-- 0221-actual-days
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -1097,7 +1101,7 @@ CREATE TABLE IF NOT EXISTS plan_item (
   ordered_by text check (length(ordered_by) <= 255 and substr(ordered_by, -1) <> ' '),
   order_letter text check (length(order_letter) <= 255 and substr(order_letter, -1) <> ' '),
   ordered_on text check (ordered_on like '____-__-__'),
-  version integer not null, carried_from_year integer check (typeof(carried_from_year) in ('integer', 'null')),
+  version integer not null, carried_from_year integer check (typeof(carried_from_year) in ('integer', 'null')), other_agency_ids text,
   foreign key (edition_id) references plan_edition (id),
   foreign key (agency_id) references unit (id)
 ) strict;
@@ -1384,7 +1388,7 @@ CREATE TABLE IF NOT EXISTS working_paper (
   prepared_on text check (prepared_on like '____-__-__'),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, ledger_results text, addenda text check (substr(addenda, -1) <> ' '), tick_sheets text,
+  version integer not null, ledger_results text, addenda text check (substr(addenda, -1) <> ' '), tick_sheets text, agency_results text,
   foreign key (engagement_id) references engagement (id),
   foreign key (unit_id) references unit (id),
   constraint working_paper_reference unique (engagement_id, reference_key)
@@ -1494,7 +1498,7 @@ CREATE TABLE IF NOT EXISTS work_hours (
   minutes integer not null check (typeof(minutes) in ('integer', 'null')),
   what text not null check (length(what) <= 255 and substr(what, -1) <> ' '),
   recorded_at text not null,
-  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), is_spread integer check (is_spread in (0, 1)),
   foreign key (engagement_id) references engagement (id),
   foreign key (unit_id) references unit (id),
   foreign key (official_id) references official (id)
@@ -1587,7 +1591,7 @@ CREATE TABLE IF NOT EXISTS finding (
   verified_on text check (verified_on like '____-__-__'),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, done_awaits_head_on text check (done_awaits_head_on like '____-__-__'), edition integer check (typeof(edition) in ('integer', 'null')), answer_due_on text check (answer_due_on like '____-__-__'), reissued_on text check (reissued_on like '____-__-__'), auditable_id text check (length(auditable_id) = 26), received_on text check (received_on like '____-__-__'), reply_due_on text check (reply_due_on like '____-__-__'), repeat_of text check (substr(repeat_of, -1) <> ' '), category text check (length(category) <= 255 and substr(category, -1) <> ' '), letter_id text check (length(letter_id) = 26), letter_due_on text check (letter_due_on like '____-__-__'),
+  version integer not null, done_awaits_head_on text check (done_awaits_head_on like '____-__-__'), edition integer check (typeof(edition) in ('integer', 'null')), answer_due_on text check (answer_due_on like '____-__-__'), reissued_on text check (reissued_on like '____-__-__'), auditable_id text check (length(auditable_id) = 26), received_on text check (received_on like '____-__-__'), reply_due_on text check (reply_due_on like '____-__-__'), repeat_of text check (substr(repeat_of, -1) <> ' '), category text check (length(category) <= 255 and substr(category, -1) <> ' '), letter_id text check (length(letter_id) = 26), letter_due_on text check (letter_due_on like '____-__-__'), common_id text check (length(common_id) = 26), own_condition text check (substr(own_condition, -1) <> ' '),
   foreign key (unit_id) references unit (id),
   foreign key (agency_id) references unit (id)
 ) strict;
@@ -1701,7 +1705,7 @@ CREATE TABLE IF NOT EXISTS annual_audit_report (
   decision_id text check (length(decision_id) = 26),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null,
+  version integer not null, main_findings text check (substr(main_findings, -1) <> ' '),
   foreign key (unit_id) references unit (id),
   constraint annual_audit_report_of_year unique (unit_id, fiscal_year)
 ) strict;
@@ -5868,7 +5872,7 @@ CREATE TABLE IF NOT EXISTS document_draft (
   wording_kind text check (length(wording_kind) <= 60 and substr(wording_kind, -1) <> ' '),
   printed_id text check (length(printed_id) = 26),
   printed_signer_id text check (length(printed_signer_id) <= 255 and substr(printed_signer_id, -1) <> ' '),
-  printed_hash text check (length(printed_hash) = 64), copy_printed_at text, copy_printed_on text check (copy_printed_on like '____-__-__'),
+  printed_hash text check (length(printed_hash) = 64), copy_printed_at text, copy_printed_on text check (copy_printed_on like '____-__-__'), printed_content text,
   constraint document_draft_once unique (subject_id, kind)
 ) strict;
 
@@ -6031,3 +6035,60 @@ CREATE TABLE IF NOT EXISTS finding_receipt (
 CREATE INDEX finding_receipt_finding on finding_receipt (finding_id);
 
 CREATE INDEX finding_receipt_follow_up on finding_receipt (follow_up_id);
+
+CREATE TABLE IF NOT EXISTS engagement_agency (
+  id text not null primary key check (length(id) = 26),
+  engagement_id text not null check (length(engagement_id) = 26),
+  agency_id text not null check (length(agency_id) = 26),
+  position integer not null check (typeof(position) in ('integer', 'null')),
+  is_audited integer not null check (is_audited in (0, 1)),
+  from_day text check (from_day like '____-__-__'),
+  to_day text check (to_day like '____-__-__'),
+  withdrawn_on text check (withdrawn_on like '____-__-__'),
+  withdrawn_reason text check (substr(withdrawn_reason, -1) <> ' '),
+  version integer not null,
+  foreign key (engagement_id) references engagement (id),
+  foreign key (agency_id) references unit (id)
+) strict;
+
+CREATE INDEX engagement_agency_engagement on engagement_agency (engagement_id);
+
+CREATE INDEX engagement_agency_agency on engagement_agency (agency_id);
+
+CREATE TABLE IF NOT EXISTS follow_up_round (
+  id text not null primary key check (length(id) = 26),
+  unit_id text not null check (length(unit_id) = 26),
+  fiscal_year integer not null check (typeof(fiscal_year) in ('integer', 'null')),
+  quarter integer not null check (typeof(quarter) in ('integer', 'null')),
+  due_on text not null check (due_on like '____-__-__'),
+  recorded_at text not null,
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
+  version integer not null,
+  foreign key (unit_id) references unit (id)
+) strict;
+
+CREATE INDEX follow_up_round_unit on follow_up_round (unit_id);
+
+CREATE TABLE IF NOT EXISTS follow_up_letter (
+  id text not null primary key check (length(id) = 26),
+  round_id text not null check (length(round_id) = 26),
+  agency_id text not null check (length(agency_id) = 26),
+  reminds_id text check (length(reminds_id) = 26),
+  due_on text check (due_on like '____-__-__'),
+  letter text check (length(letter) <= 255 and substr(letter, -1) <> ' '),
+  sent_on text check (sent_on like '____-__-__'),
+  finding_ids text,
+  follow_up_ids text,
+  recorded_at text not null,
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
+  version integer not null,
+  foreign key (round_id) references follow_up_round (id),
+  foreign key (agency_id) references unit (id),
+  foreign key (reminds_id) references follow_up_letter (id)
+) strict;
+
+CREATE INDEX follow_up_letter_round on follow_up_letter (round_id);
+
+CREATE INDEX follow_up_letter_agency on follow_up_letter (agency_id);
+
+CREATE INDEX follow_up_letter_reminds on follow_up_letter (reminds_id);

@@ -102,5 +102,5 @@ test('the list of findings links to the amounts that each agency still owes', as
   const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
   const [, href = ''] = /<a href="([^"]+)">ดูยอดเงินค้างส่งคืน/.exec((await chief.get('/audit/findings')).text) ?? []
   t.is(href, '/audit/findings?countBy=agency')
-  t.deepEqual((await chief.getJson(href)).json().counts.total.sums, ['481,000'])
+  t.deepEqual((await chief.getJson(href)).json().counts.total.sums, ['495,400'])
 })

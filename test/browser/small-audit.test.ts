@@ -14,7 +14,7 @@ import {followLinkTo, setFieldValue} from './typing.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
 
-/** A scan whose content differs for each field, because a file can be the evidence of only one working paper. */
+/** A scan whose content differs for each field. */
 const scanFor = (field: string) => ({
   name: 'หลักฐาน.pdf',
   mimeType: 'application/pdf',

@@ -90,6 +90,7 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
       ...['centre-report-letter', 'centre-report-memo', 'centre-report-print', 'link-reminder', 'agreement-report'],
       'certificate',
       'docket-paper',
+      'follow-up-letter',
       'petitioner-letter',
       'resolution-letter',
       'oversight-letter',
@@ -121,6 +122,10 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
     .where('state', '=', 'noted')
     .executeTakeFirstOrThrow()
   found.push({kind: 'decision', address: `/decisions/${decision.id}/print`, client: chief})
+  const sentLetters = deps.db.selectFrom('followUpLetter').select(['id', 'roundId']).where('sentOn', 'is not', null)
+  const {id: letterId, roundId} = await sentLetters.executeTakeFirstOrThrow()
+  const address = `/audit/findings/rounds/${roundId}/letters/${letterId}/print`
+  found.push({kind: 'follow-up-letter', address, client: chief})
   const head = await signedInClient(deps, nobody, 'hr-head')
   const steps = deps.db.selectFrom('docketStep').select(['id', 'docketId', 'kind']).where('paper', 'is not', null)
   const done = await steps.where('state', '=', 'done').execute()

@@ -24,6 +24,7 @@ const letterForms: [account: string, table: keyof Database, record: string, ...f
   ['chief-auditor', 'engagement', '/audit/engagements', 'report/draft-letter/sending', 'report/letter/sending'],
   ['chief-auditor', 'engagement', '/audit/engagements', 'team/impairments/:impairment/disclosure'],
   ['chief-auditor', 'finding', '/audit/findings', 'urgent-report'],
+  ['chief-auditor', 'followUpRound', '/audit/findings/rounds', 'sending'],
   ['chief-auditor', 'findingEdition', '/audit/findings/editions', 'letter'],
   ['chief-auditor', 'qualityAssessment', '/audit/quality/assessments', 'sending'],
   ['secretary', 'meeting', '/meetings', 'notice', 'postponement'],

@@ -7,6 +7,9 @@ import {
   proposeAnnualReport,
   saveAnnualReportText,
 } from '#modules/audit/follow-up/annual-report/annual-report.actions.ts'
+import {annualReports} from '#modules/audit/follow-up/annual-report/annual-report.store.ts'
+import {resolveAnnualReport} from '#modules/audit/follow-up/annual-report/annual-report.texts.ts'
+import {writtenAnnualReportParts} from '#modules/audit/follow-up/annual-report/annual-report.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearStart} from '#thai'
 import {createBackdatedRunner} from '../acting.ts'
@@ -27,7 +30,13 @@ export function annualReportSteps(deps: Deps, year: number): DatedStep[] {
     createBackdatedRunner(deps, sent)('chief-auditor', async (tx, then) => {
       const [unit] = await listOpenAuditUnits(tx.db)
       const id = await createDraftAnnualReport(tx, unit?.id ?? '', year)
-      await saveAnnualReportText(tx, id, {...text, version: 1})
+      // The auditors add their own assessment to the facts that Mukda proposes.
+      const proposed = await resolveAnnualReport(then, tx.db, await annualReports.locked(tx, id, null))
+      const texts = writtenAnnualReportParts.map((part) => [
+        part,
+        [proposed[part], text[part]].filter(Boolean).join('\n'),
+      ])
+      await saveAnnualReportText(tx, then, id, {...Object.fromEntries(texts), version: 1})
       approvalRequestId = await proposeAnnualReport(tx, then, id, {route: 'governor', note: null})
     })
   const note = () =>

@@ -1,6 +1,7 @@
 import type {BudgetSource, RiskFactorKey} from '#modules/audit/planning/plan/planning-basis.ts'
 import type {AuditableKind} from '#modules/audit/planning/universe/auditable.ts'
-import {planningText, universeText as text} from './texts/index.ts'
+import {roundDistricts} from './district-round-story.ts'
+import {districtRoundText, planningText, universeText as text} from './texts/index.ts'
 
 /** The scores in the order of the factors: strategy, operations, finance, compliance, knowledge. */
 type Scores = readonly [number, number, number, number, number]
@@ -152,6 +153,17 @@ export const demoAuditableAreas: readonly DemoAuditableArea[] = [
     scores: scoresByAuditor([2, 2, 1, 2, 2]),
     reason: text.areas.complaints.reason,
   },
+  ...roundDistricts.map(
+    ({name: agency}): DemoAuditableArea => ({
+      agency,
+      kind: 'finance',
+      ...districtRoundText.area,
+      source: 'interior',
+      budget: null,
+      lastAuditedOn: null,
+      scores: scoresByAuditor([1, 2, 3, 2, 2]),
+    }),
+  ),
 ]
 
 /** The items of the plan: what is audited, how and when. */

@@ -1,6 +1,8 @@
 // The fieldwork of an example engagement: meetings, papers, samples, evidence, notes, signatures, requests, hours and
 // findings.
 
+import type {Tx} from '#core'
+import {readEngagementWithRelatedRecords} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
 import {endFieldwork, startFieldwork} from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import {recordAuditMeeting} from '#modules/audit/fieldwork/meeting/audit-meeting.actions.ts'
 import {
@@ -9,6 +11,9 @@ import {
   requestDocuments,
 } from '#modules/audit/fieldwork/request/document-request.actions.ts'
 import {listDocumentRequests} from '#modules/audit/fieldwork/request/document-request.store.ts'
+import {recordActualDays} from '#modules/audit/planning/schedule/actual-days.actions.ts'
+import {loadTeamWork} from '#modules/audit/planning/schedule/actual-days.store.ts'
+import {countPossibleDays, proposeActualDays} from '#modules/audit/planning/schedule/actual-days.ts'
 import {recordHours} from '#modules/audit/planning/schedule/work-hours.actions.ts'
 import {addFindingDraftSteps} from './engagement-drafts.ts'
 import {addLedgerTestStep} from './engagement-ledger.ts'
@@ -47,7 +52,21 @@ export function addFieldworkSteps(scenario: EngagementScenario): void {
   put(30, 'chief-auditor', async (tx) => {
     const {version} = await lockScenarioEngagement(tx, scenario)
     await endFieldwork(tx, ids.engagement, {onDay: tx.today, version})
+    await stateActualDays(tx, scenario)
   })
+}
+
+/** States the proposed days. Without a schedule, the team used most of the planned days, as far as they fit. */
+async function stateActualDays(tx: Tx, scenario: EngagementScenario): Promise<void> {
+  const engagement = await lockScenarioEngagement(tx, scenario)
+  const work = await loadTeamWork(tx.db, await readEngagementWithRelatedRecords(tx.db, engagement, tx.today), tx.today)
+  const isScheduled = work.auditors.some(({slots}) => slots.length > 0)
+  const share = isScheduled ? 0 : Math.floor((0.9 * engagement.personDays) / work.auditors.length)
+  const figures = work.auditors.map((it) => ({
+    key: it.id,
+    days: proposeActualDays(work, it) || Math.min(share, countPossibleDays(work, it)),
+  }))
+  await recordActualDays(tx, engagement.id, figures)
 }
 
 /** While an example audit is still in fieldwork, each of its working papers is left at a different stage of review. */

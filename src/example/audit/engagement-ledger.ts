@@ -64,7 +64,11 @@ async function createLedger(tx: Tx, scenario: EngagementScenario): Promise<Ledge
       amount / 100,
     ]),
   })
-  const tallied = createLedgerAccumulator(id, {fields: ['number', 'day', 'party', 'description', 'amount'], turned: []})
+  const tallied = createLedgerAccumulator(id, {
+    fields: ['number', 'day', 'party', 'description', 'amount'],
+    turned: [],
+    marks: null,
+  })
   const none = {
     dueOn: null,
     reference: null,

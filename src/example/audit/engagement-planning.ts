@@ -22,7 +22,7 @@ import {assignTeamMember} from '#modules/audit/fieldwork/team/team.actions.ts'
 import {scheduleAuditor} from '#modules/audit/planning/schedule/slot.actions.ts'
 import {slotWarningKinds} from '#modules/audit/planning/schedule/slot.ts'
 import {addDays, fiscalYearStart} from '#thai'
-import {demoAuditableAreas, demoPlanItems} from './auditable-areas.ts'
+import {demoAuditableAreas} from './auditable-areas.ts'
 import {seedControlMatrix} from './engagement-matrix.ts'
 import {type EngagementScenario, lockScenarioEngagement, specialAuditKind} from './engagement-scenario.ts'
 import {workText} from './texts/engagements.ts'
@@ -52,26 +52,23 @@ function addSchedulingSteps({story, ids, officials, put, later}: EngagementScena
 }
 
 /**
- * Maps the index of each example auditable area to its item in the year's approved audit plan. Items are identified by
- * lineage ID, which stays the same across versions of the plan.
+ * Finds the item for an auditable area in the year's approved audit plan. Returns its lineage ID, which stays the same
+ * across versions of the plan.
  */
-async function loadApprovedItemIds(tx: Tx, year: number): Promise<Record<number, string>> {
+export async function findApprovedItemId(tx: Tx, year: number, areaName: string): Promise<string> {
   const [unit] = await listOpenAuditUnits(tx.db)
-  const rows = await tx.db
+  const {lineageId} = await tx.db
     .selectFrom('planItem')
     .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
     .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
     .innerJoin('auditable', 'auditable.id', 'planItem.auditableId')
-    .select(['planItem.lineageId', 'auditable.name'])
+    .select('planItem.lineageId')
     .where('annualAuditPlan.unitId', '=', unit?.id ?? '')
     .where('annualAuditPlan.fiscalYear', '=', year)
     .where('planEdition.state', '=', 'approved')
-    .execute()
-  const found = demoPlanItems.map(({thing}) => [
-    thing,
-    rows.find(({name}) => name === demoAuditableAreas[thing]?.name)?.lineageId ?? '',
-  ])
-  return Object.fromEntries(found) as Record<number, string>
+    .where('auditable.name', '=', areaName)
+    .executeTakeFirstOrThrow()
+  return lineageId
 }
 
 export function addEngagementPlanningSteps(scenario: EngagementScenario): void {
@@ -87,8 +84,8 @@ function addOpeningSteps(scenario: EngagementScenario): void {
     ids.agency = (await listAuditableAgencies(tx.db)).find(({name}) => name === story.agency)?.id ?? ''
     if (story.ordered) ids.engagement = await ordered(scenario, tx)
     else {
-      const items = await loadApprovedItemIds(tx, story.year)
-      ids.engagement = await openPlannedEngagement(tx, items[story.planned ?? 0] ?? '')
+      const areaName = demoAuditableAreas[story.planned ?? 0]?.name ?? ''
+      ids.engagement = await openPlannedEngagement(tx, await findApprovedItemId(tx, story.year, areaName))
     }
     const fromDay = tx.today
     await assignTeamMember(tx, ids.engagement, {officialId: officials.auditor, role: 'lead', fromDay})

@@ -5,6 +5,7 @@ import {loadActorByUsername} from '#services/accounts'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
 import {annualReportSteps} from './annual-report.ts'
 import {respondentsByAgency, seedAgencyHeads} from './auditors.ts'
+import {listDistrictRoundSteps} from './district-round.ts'
 import {addDraftReportSteps} from './engagement-drafts.ts'
 import {addFieldworkSteps} from './engagement-fieldwork.ts'
 import {addEngagementPlanningSteps} from './engagement-planning.ts'
@@ -42,6 +43,7 @@ export async function seedEngagements(deps: Deps): Promise<void> {
     ...annualReportSteps(deps, year - 2),
     ...annualReportSteps(deps, year - 1),
     buildPlanReductionDemoStep(deps, year - 1),
+    ...(await listDistrictRoundSteps(deps, year - 1, officials)),
   ]
   for (const [at, story] of [
     ...pastYearEngagements(year),

@@ -42,8 +42,9 @@ import {confirmMandate, recordMandate} from '#services/mandates'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {createBackdatedRunner, isTodayOrEarlier, type RunAsDemoAccount} from '../acting.ts'
 import {charterText, demoAuditableAreas, demoPlanItems, orderedRiskFactorKeys} from './auditable-areas.ts'
+import {roundDistricts} from './district-round-story.ts'
 import type {DatedStep} from './engagement-scenario.ts'
-import {planningText as text} from './texts/index.ts'
+import {districtRoundText, planningText as text} from './texts/index.ts'
 
 const findAuditUnitId = async (tx: Tx): Promise<string> => (await listOpenAuditUnits(tx.db))[0]?.id ?? ''
 
@@ -229,6 +230,22 @@ async function draftAnnualPlan(act: RunAsDemoAccount, year: number, explains: bo
   })
 }
 
+/** Adds one item for all districts of the round. It names the first district's area, and covers the others by name. */
+async function addDistrictRoundItem(tx: Tx, planId: string, year: number): Promise<void> {
+  const {area, objective} = districtRoundText
+  const known = await listAuditableAgencies(tx.db)
+  const [agencyId = '', ...otherAgencyIds] = roundDistricts.map(
+    ({name}) => known.find((it) => it.name === name)?.id ?? '',
+  )
+  const areas = await listYearAuditables(tx.db, await findAuditUnitId(tx), year)
+  await addAnnualPlanItem(tx, planId, {
+    ...{what: text.plan.itemTitle(area.name), kind: 'financial', objective, why: area.reason, agencyId, otherAgencyIds},
+    auditableId: areas.find((it) => it.agencyId === agencyId && it.name === area.name)?.id ?? null,
+    ...{months: [5, 6], times: 1, auditors: await firstTwoAuditorIds(tx), personDays: 30, budget: 18_000_00},
+    ...{orderedBy: null, orderLetter: null, orderedOn: null, version: 0},
+  })
+}
+
 const firstTwoAuditorIds = async ({db, ability}: Tx): Promise<string[]> =>
   (await visibleAuditors(db, ability)).slice(0, 2).map(({id}) => id)
 
@@ -286,6 +303,7 @@ async function seedPlanApprovedOnPaper(deps: Deps, year: number, day: Day): Prom
 
 async function seedReturnedPlan(deps: Deps, year: number, day: Day): Promise<void> {
   const planId = await draftAnnualPlan(createBackdatedRunner(deps, addDays(day, -3)), year, true)
+  await createBackdatedRunner(deps, addDays(day, -3))('chief-auditor', (tx) => addDistrictRoundItem(tx, planId, year))
   const send = (on: Day, note: string | null) =>
     createBackdatedRunner(deps, on)('chief-auditor', (tx, then) =>
       submitAnnualPlanForApproval(tx, then, planId, {route: 'governor', note}),
@@ -326,7 +344,7 @@ const reason = text.plan.revisionReason
 
 /**
  * Returns the step in which, after a flood, the governor approves a new version of the plan without its last two
- * audits.
+ * audits of a single agency.
  */
 export function buildPlanReductionDemoStep(deps: Deps, year: number): DatedStep {
   const on = addDays(fiscalYearEnd(year), -90)
@@ -336,7 +354,8 @@ export function buildPlanReductionDemoStep(deps: Deps, year: number): DatedStep 
       const planId = (await findAnnualPlanByYear(tx.db, await findAuditUnitId(tx), year))?.id ?? ''
       await draftNextPlanEdition(tx, planId, {reason})
       const {edition} = await lockDraftAnnualPlan(tx, planId)
-      for (const {id, auditableId} of (await listPlanEditionItems(tx.db, edition.id)).slice(-2)) {
+      const items = (await listPlanEditionItems(tx.db, edition.id)).filter(({otherAgencyIds}) => !otherAgencyIds)
+      for (const {id, auditableId} of items.slice(-2)) {
         await removeAnnualPlanItem(tx, planId, id)
         await recordPlanOmission(tx, planId, auditableId ?? '', {reason})
       }

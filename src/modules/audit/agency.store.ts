@@ -54,16 +54,3 @@ export async function loadAgencyNamesAsOf(db: Reader, ids: string[], day: Day): 
     .execute()
   return new Map(rows.map((row) => [row.id, withAgencyName(row).agencyName]))
 }
-
-/**
- * Sets a record's `agencyName` to the name valid on a date, such as that of a signed document. Returns the record
- * unchanged if the date is null.
- */
-export async function withAgencyNameAsOf<R extends {agencyId: string; agencyName: string}>(
-  db: Reader,
-  row: R,
-  day: Day | null,
-): Promise<R> {
-  const agencyName = day && (await loadAgencyNamesAsOf(db, [row.agencyId], day)).get(row.agencyId)
-  return agencyName ? {...row, agencyName} : row
-}

@@ -114,6 +114,10 @@ export const documents: DocumentDeclarations = {
   'other-audit-report': {
     paperForm: {label: 'others.paperForm', href: '/audit/findings/others/new', permission: ['lead', 'Engagement']},
   },
+  'follow-up-letter': {
+    template: async () => (await import('./follow-up/round/letter.paper.ts')).followUpLetter,
+    delegation,
+  },
   'follow-up-report': {
     template: async () =>
       (await import('./follow-up/finding/follow-up-report/follow-up-report.memo.ts')).engagementFollowUpMemo,

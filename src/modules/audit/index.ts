@@ -129,7 +129,8 @@ export const audit: Module = {
     hears: ['Ledger', 'WorkingPaper'],
     async read() {
       const {reportTexts, orderTexts} = await import('./fieldwork/report/report.texts.ts')
-      return [reportTexts, orderTexts, ledgerFindingTexts]
+      const {annualReportTexts} = await import('./follow-up/annual-report/annual-report.texts.ts')
+      return [reportTexts, orderTexts, ledgerFindingTexts, annualReportTexts]
     },
   },
   imports: {

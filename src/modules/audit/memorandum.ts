@@ -14,6 +14,7 @@ import {
 import {
   type BuiltDocument,
   type DocumentAuthorGuard,
+  type DocumentBlock,
   type DocumentBody,
   type DocumentTemplate,
   loadBodyWithCustomWording,
@@ -37,6 +38,8 @@ type MemorandumOptions = {
    */
   namesProposer?: boolean
   back(id: string): string
+  /** Marks the passages that some readers of the printed memorandum may not see. Its author sees them all. */
+  markRestricted?(blocks: readonly DocumentBlock[]): DocumentBlock[]
   /** Builds the memorandum's content as it would be submitted today. */
   draw(db: Reader, id: string, today: Day, deps: Deps): Promise<MemorandumContent | null>
   /**
@@ -48,12 +51,29 @@ type MemorandumOptions = {
 
 type MemorandumTemplate = DocumentTemplate & {requireAuthor: DocumentAuthorGuard}
 
+/** Changes the blocks of a memorandum's body, and those of the required placeholders from which it can be reworded. */
+function mapContentBlocks(
+  {document, wording, ...rest}: MemorandumContent,
+  change: (blocks: readonly DocumentBlock[]) => DocumentBlock[],
+): MemorandumContent {
+  const required = Object.entries(wording?.required ?? {}).map(([name, value]) => [
+    name,
+    typeof value === 'string' ? value : change(value),
+  ])
+  return {
+    ...rest,
+    document: {...document, blocks: change(document.blocks)},
+    wording: wording && {...wording, required: Object.fromEntries(required)},
+  }
+}
+
 export const defineAuditMemorandum = ({
   matter,
   subject,
   namesProposer,
   hasPaperForm,
   back,
+  markRestricted,
   draw,
   requireProposer,
 }: MemorandumOptions): MemorandumTemplate => ({
@@ -65,9 +85,10 @@ export const defineAuditMemorandum = ({
       (approvalRequest) => approvalRequest.matter === matter,
     )
     const proposed = approvalRequests.find(({state}) => (on ? isSuccessfulDecisionState(state) : state === 'open'))
-    const content: MemorandumContent | null = proposed
+    const plain: MemorandumContent | null = proposed
       ? {...proposed, document: parseDecisionContent(proposed)}
       : await draw(db, id, today, deps)
+    const content = plain && markRestricted ? mapContentBlocks(plain, markRestricted) : plain
     // A memorandum that is regenerated after the decision keeps its original date.
     const decided = approvalRequests.find(
       ({state, title}) => isSuccessfulDecisionState(state) && title === content?.title,
@@ -87,6 +108,7 @@ export const defineAuditMemorandum = ({
       href: `${back(id)}/print`,
       signatureForm: hasPaperForm ? `${back(id)}/from-paper` : undefined,
       stage: isDraft ? 'draft' : 'frozen',
+      may: () => true,
     }
   },
   unkept: unarchivedApprovalsQuery(matter),

@@ -11,6 +11,7 @@ import {teamRecords} from './fieldwork/team/team.record.ts'
 import {annualReports} from './follow-up/annual-report/annual-report.store.ts'
 import {findings} from './follow-up/finding/finding.store.ts'
 import {followUpRecords} from './follow-up/finding/follow-up/follow-up.record.ts'
+import {followUpRounds} from './follow-up/round/round.ts'
 import {tortRecords} from './follow-up/tort/tort.store.ts'
 import {
   loadAuditorNames,
@@ -33,6 +34,7 @@ export const records: Record<string, RecordKind> = {
   ...findings.record,
   ...annualReports.record,
   ...followUpRecords,
+  ...followUpRounds.record,
   ...tortRecords,
   ...documentRequests.record,
   ...auditables.record,

@@ -3,6 +3,8 @@ import {analysisRoutes} from './analytics/analysis/analysis.routes.ts'
 import {ledgerRoutes} from './analytics/ledger/ledger.routes.ts'
 import {samplingCalculatorRoutes} from './analytics/sampling/calculator.routes.ts'
 import {draftDiscardRoutes} from './draft-discard.routes.ts'
+import {engagementAgencyRoutes} from './fieldwork/agency/engagement-agency.routes.ts'
+import {auditNoticeRoutes} from './fieldwork/agency/notices.routes.ts'
 import {engagementRoutes} from './fieldwork/engagement/engagement.routes.ts'
 import {engagementCorrectionRoutes, engagementStepRoutes} from './fieldwork/engagement/step.routes.ts'
 import {matrixLibraryRoutes} from './fieldwork/matrix/library/library.routes.ts'
@@ -14,10 +16,12 @@ import {procedureLibraryRoutes} from './fieldwork/programme/library.routes.ts'
 import {programmeRoutes} from './fieldwork/programme/programme.routes.ts'
 import {agencyLetterRoutes} from './fieldwork/report/agency-letter.routes.ts'
 import {distributionRoutes} from './fieldwork/report/distribution.routes.ts'
+import {letterPrintRoutes} from './fieldwork/report/letter-print.routes.ts'
 import {engagementReportRoutes} from './fieldwork/report/report.routes.ts'
 import {documentRequestRoutes} from './fieldwork/request/document-request.routes.ts'
 import {engagementClosingRoutes} from './fieldwork/stage/closing.routes.ts'
 import {fieldworkRoutes} from './fieldwork/stage/fieldwork.routes.ts'
+import {resultsGridRoutes} from './fieldwork/stage/grid/grid.routes.ts'
 import {paperReviewsRoutes} from './fieldwork/stage/paper-reviews.routes.ts'
 import {preparationRoutes} from './fieldwork/stage/preparation.routes.ts'
 import {reportingRoutes} from './fieldwork/stage/reporting.routes.ts'
@@ -25,6 +29,7 @@ import {responsesRoutes} from './fieldwork/stage/responses.routes.ts'
 import {resultsRoutes} from './fieldwork/stage/results.routes.ts'
 import {auditorRelativeRoutes} from './fieldwork/team/auditor-kin.routes.ts'
 import {teamRoutes} from './fieldwork/team/team.routes.ts'
+import {agencyReplyRoutes} from './follow-up/agency-reply/agency-reply.routes.ts'
 import {annualReportRoutes} from './follow-up/annual-report/annual-report.routes.ts'
 import {auditeeRoutes} from './follow-up/auditee/notice.routes.ts'
 import {replyRoutes} from './follow-up/finding/answer/answer.routes.ts'
@@ -35,9 +40,12 @@ import {findingEditionRoutes} from './follow-up/finding/edition/edition.routes.t
 import {findingRoutes} from './follow-up/finding/finding.routes.ts'
 import {followUpRoutes} from './follow-up/finding/follow-up/follow-up.routes.ts'
 import {followUpReportRoutes} from './follow-up/finding/follow-up-report/follow-up-report.routes.ts'
+import {commonFindingRoutes} from './follow-up/finding/multi-agency/multi-agency.routes.ts'
 import {externalFindingRoutes} from './follow-up/finding/others/others.routes.ts'
 import {urgentReportRoutes} from './follow-up/finding/urgent/urgent.routes.ts'
 import {referralRoutes} from './follow-up/referral/referral.routes.ts'
+import {followUpLetterRoutes} from './follow-up/round/letter.routes.ts'
+import {followUpRoundRoutes} from './follow-up/round/round.routes.ts'
 import {tortRoutes} from './follow-up/tort/tort.routes.ts'
 import {fromPaperRoutes} from './from-paper/from-paper.routes.ts'
 import {auditOverviewRoutes} from './overview.routes.ts'
@@ -48,6 +56,7 @@ import {carryOverRoutes, planDraftRoutes} from './planning/new-year/new-year.rou
 import {planRoutes} from './planning/plan/annual-audit-plan.routes.ts'
 import {riskRoutes} from './planning/risk/risk-assessment.routes.ts'
 import {riskGridRoutes, riskScoreCarryForwardRoutes} from './planning/risk/risk-grid.routes.ts'
+import {actualDaysRoutes} from './planning/schedule/actual-days.routes.ts'
 import {scheduleRoutes} from './planning/schedule/schedule.routes.ts'
 import {hoursRoutes} from './planning/schedule/work-hours.routes.ts'
 import {universeRoutes} from './planning/universe/auditable.routes.ts'
@@ -71,6 +80,8 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   longTermItemRoutes(router, deps)
   auditorRoutes(router, deps)
   engagementRoutes(router, deps)
+  auditNoticeRoutes(router, deps)
+  engagementAgencyRoutes(router, deps)
   engagementStepRoutes(router, deps)
   engagementCorrectionRoutes(router, deps)
   procedureLibraryRoutes(router, deps)
@@ -81,12 +92,16 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   meetingRoutes(router, deps)
   referralRoutes(router, deps)
   hoursRoutes(router, deps)
+  actualDaysRoutes(router, deps)
   workingPaperRoutes(router, deps)
   samplingCalculatorRoutes(router, deps)
   ledgerRoutes(router, deps)
   scheduleRoutes(router, deps)
   documentRequestRoutes(router, deps)
   findingsBoardRoutes(router, deps)
+  followUpRoundRoutes(router, deps)
+  followUpLetterRoutes(router, deps)
+  agencyReplyRoutes(router, deps)
   externalFindingRoutes(router, deps)
   tortRoutes(router, deps)
   followUpReportRoutes(router, deps)
@@ -95,11 +110,13 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   preparationRoutes(router, deps)
   fieldworkRoutes(router, deps)
   resultsRoutes(router, deps)
+  resultsGridRoutes(router, deps)
   paperReviewsRoutes(router, deps)
   responsesRoutes(router, deps)
   reportingRoutes(router, deps)
   engagementClosingRoutes(router, deps)
   findingFromResultsRoutes(router, deps)
+  commonFindingRoutes(router, deps)
   findingDraftRoutes(router, deps)
   findingCategoryRoutes(router, deps)
   findingEditionRoutes(router, deps)
@@ -109,6 +126,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   engagementReportRoutes(router, deps)
   distributionRoutes(router, deps)
   agencyLetterRoutes(router, deps)
+  letterPrintRoutes(router, deps)
   annualReportRoutes(router, deps)
   teamRoutes(router, deps)
   auditorRelativeRoutes(router, deps)

@@ -1,10 +1,12 @@
 // The audit module's search sources. Users of an audited agency find only what was issued to their agency, with links
 // to the agency's own pages.
+
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, can, canSome, type Reader, translator, visible} from '#core'
 import {createIndexedSource, parseSearchCursor, type SearchSource} from '#services/search'
 import {bangkokDay, buildNormalisedSearchText, formatFiscalYear} from '#thai'
 import {agencyColumns, withAgencyName} from './agency.store.ts'
+import {isAgencyInformedSql} from './fieldwork/agency/engagement-agency.store.ts'
 import {engagementPath} from './fieldwork/engagement/engagement.ts'
 import {workingPaperPath} from './fieldwork/paper/working-paper.ts'
 import {distributionPath} from './fieldwork/report/distribution.ts'
@@ -110,7 +112,7 @@ const engagements = createIndexedSource({
       .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
       .leftJoin('unit as above', 'above.id', 'agency.parentId')
       .select(['engagement.id', 'engagement.unitId', 'title', 'fiscalYear', 'noticeLetter', 'notifiedOn', 'recordedAt'])
-      .select('engagement.number')
+      .select(['engagement.number', 'engagement.agencyId'])
       .select(agencyColumns)
       .where('engagement.destroyedOn', 'is', null),
   follows: {Engagement: 'engagement.id', Unit: 'engagement.agencyId'},
@@ -118,11 +120,18 @@ const engagements = createIndexedSource({
   day: ({notifiedOn, recordedAt}) => notifiedOn ?? bangkokDay(recordedAt),
   may: (ability) => canSome(ability, 'read', 'Engagement') || canSome(ability, 'read', 'AuditNotice'),
   readable: (ability) =>
-    sql<SqlBool>`(${visible(ability, 'read', 'Engagement', 'engagement')} or ${visible(ability, 'read', 'AuditNotice', 'engagement')})`,
+    sql<SqlBool>`(${visible(ability, 'read', 'Engagement', 'engagement')} or exists (select 1 from engagement_agency part where part.engagement_id = engagement.id and ${visible(ability, 'read', 'AuditNotice', 'part')} and ${isAgencyInformedSql}))`,
   show: (row, ability, lang) => ({
     href: (can(ability, 'read', 'Engagement', row) ? engagementPath : auditeeNoticePath)(row.id),
     title: row.title,
-    under: `${withAgencyName(row).agencyName} · ${formatFiscalYear(row.fiscalYear, lang)}`,
+    // An agency does not learn which other agencies take part.
+    under: [
+      (can(ability, 'read', 'Engagement', row) || can(ability, 'read', 'AuditNotice', row)) &&
+        withAgencyName(row).agencyName,
+      formatFiscalYear(row.fiscalYear, lang),
+    ]
+      .filter(Boolean)
+      .join(' · '),
   }),
 })
 

@@ -10,6 +10,7 @@ import {documentRequestDeadlines} from './fieldwork/request/document-request.tas
 import {agencyConfirmationTasks} from './follow-up/auditee/tasks.ts'
 import {findingDecisionTasks} from './follow-up/finding/board/board.tasks.ts'
 import {findingSteps} from './follow-up/finding/step/step.tasks.ts'
+import {followUpRoundTasks} from './follow-up/round/round.tasks.ts'
 import {tortWork} from './follow-up/tort/tort.tasks.ts'
 import {lateStartTasks} from './planning/schedule/schedule.tasks.ts'
 import {procedureWork, reportDeadlines} from './tasks/engagement-deadlines.ts'
@@ -29,6 +30,7 @@ export const taskSources: TaskSource[] = [
   ...defineOpenWorkSources(auditors, procedureWork),
   defineTaskSource(audienceWithPermission('confirm', 'Finding'), agencyConfirmationTasks),
   defineTaskSource(audienceWithPermission('follow-up', 'Finding'), findingDecisionTasks),
+  defineTaskSource(auditorsAndAgencies, followUpRoundTasks),
   defineTaskSource(audienceWithPermission('review', 'Engagement'), reviewTasks),
   defineDeadlineSource(audienceWithPermission('lead', 'Engagement'), unopenedAudits),
   lateStartTasks,

@@ -55,7 +55,7 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   thead: [],
   tbody: [],
   tr: [],
-  th: ['number'],
+  th: ['number', 'fill-in'],
   td: ['number'],
   strong: ['memo-label'],
   span: ['memo-blank', 'memo-phone', 'slip-choice', 'under', 'nowrap', 'as-is'],

@@ -31,7 +31,7 @@ export {estimateTextWidthInLetters} from './column-widths.ts'
 export {applyWording} from './draft/apply-choices.ts'
 export {findStatedSignerId, pickDocumentSigner} from './draft/chosen-signer.ts'
 export {chooseDocumentSigner, requireSigner} from './draft/draft.actions.ts'
-export {clearPrintout, findLastSignerChoice} from './draft/draft.store.ts'
+export {clearPrintout, findLastSignerChoice, findPrintedContent} from './draft/draft.store.ts'
 export {copyLetterFieldChanges, loadLetterFieldChanges, resetLetterFields} from './draft/letter-changes.ts'
 export {
   compareSubmittedWithPrintout,
@@ -40,6 +40,7 @@ export {
   type PendingDocument,
 } from './draft/printed-draft.ts'
 export {compareWithPrintedSignature, findPrintedBlockSignerId, notePrintedSignature} from './draft/printed-signature.ts'
+export {showSeveralDrafts} from './draft/several-drafts.ts'
 export {buildSignerLinks, offerSignerLinks} from './draft/signer-links.ts'
 export {
   type DocumentSigner,

@@ -43,6 +43,8 @@ type ShowIssuedOptions = {
   fill?: RestrictedPassageTexts
   /** If true, only the first withheld passage of each name gets a notice, and the others are left out. */
   withholdsOnce?: boolean
+  /** If true, the user may open the scan of a document with restricted passages without being its author. */
+  opensScan?: boolean
   /** If true, a new edition is being drafted, and the draft is shown unless an archived edition is requested. */
   drafting?: boolean
   /** If true, the document has been submitted and will be signed as it is, so it has no draft mark. */
@@ -82,6 +84,7 @@ export async function showIssuedDocument(
     may = () => true,
     fill = {},
     withholdsOnce,
+    opensScan = false,
     drafting = false,
     isProposed = false,
     since = [],
@@ -141,14 +144,14 @@ export async function showIssuedDocument(
     })
   }
   const row = await loadDocumentEdition(deps.db, form.name, subjectId, edition.edition)
-  if (as === 'scan') return sendEditionScan(ctx, deps, {template: form, row, author})
+  if (as === 'scan') return sendEditionScan(ctx, deps, {template: form, row, author, opensScan})
   await yieldToEventLoop()
   const model = parseArchivedDocumentViewModel(row.model) as DocumentPage
   if (isDocumentJsonRequested(ctx)) return show(ctx, deps, form.view, shown(model))
   const original = await findSignedOriginal(deps.db, row.id)
   await yieldToEventLoop()
   const notes = [
-    ...(await buildSignedOriginalNotes(ctx, deps, {template: form, row, author}, editions)),
+    ...(await buildSignedOriginalNotes(ctx, deps, {template: form, row, author, opensScan}, editions)),
     // While an amendment is drafted, the warnings for its signer do not concern the archived text.
     ...since.filter(({forSigner}) => !drafting || !forSigner),
     ...(await listRenamingNotes(deps, row, t)),

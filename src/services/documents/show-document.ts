@@ -97,12 +97,8 @@ export async function showCombinedDocuments(
   sheets: readonly [DocumentViewAndModel, ...DocumentViewAndModel[]],
   notes: DocumentNote[] = [],
 ) {
-  const [{view, model}, ...others] = sheets
-  if (others.length === 0 || isDocumentJsonRequested(ctx)) return showDocument(ctx, deps, view, model, notes)
-  const following = []
-  for (const other of others) following.push(await renderWithStationery(deps, other))
-  const document = await layOutDocument({sheet: await renderWithStationery(deps, sheets[0]), following, notes})
-  await sendPrintOrWordDocument(ctx, deps, document, model, {notes})
+  const [{view, model}, ...following] = sheets
+  await sendDocument(ctx, deps, view, model, {notes, following})
 }
 
 const secretTitle = 'เอกสารลับ'
@@ -125,6 +121,10 @@ type Extras = {
 
 type DraftExtras = Extras & {
   isDraft?: boolean
+  /** Further documents, each of which starts a new page. */
+  following?: readonly DocumentViewAndModel[]
+  /** The title and back link of the whole file. The model's own title is printed as the first document's subject. */
+  page?: Pick<DocumentPage, 'title' | 'back'>
   approval?: DocumentApproval | null
   /** Replaces `actions` where they depend on the letters in the rendered sheet. */
   listActions?(letters: LetterFields[]): NonNullable<Extras['actions']>
@@ -139,7 +139,7 @@ export async function sendDocument(
   deps: Deps,
   view: string,
   model: DocumentPage,
-  {isDraft = false, approval, listActions, ...extras}: DraftExtras,
+  {isDraft = false, following = [], page, approval, listActions, ...extras}: DraftExtras,
 ): Promise<void> {
   if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
   const hasCleanCopy = !extras.notes.some(({withholdsCleanCopy}) => withholdsCleanCopy)
@@ -147,6 +147,10 @@ export async function sendDocument(
   const copy: DocumentSource['copy'] = isDraft ? (isClean ? 'clean' : 'draft') : undefined
   const document = await layOutDocument({
     sheet: await renderWithStationery(deps, {view, model}),
+    following: await Array.fromAsync(following, async (sheet) => {
+      await yieldToEventLoop()
+      return renderWithStationery(deps, sheet)
+    }),
     notes: extras.notes,
     approval,
     copy,
@@ -159,7 +163,7 @@ export async function sendDocument(
     ...(isDraft && hasCleanCopy && document.hasSignatureLine ? [otherCopy] : []),
     ...(listActions?.(document.letters) ?? extras.actions ?? []),
   ]
-  await sendPrintOrWordDocument(ctx, deps, document, model, {...extras, view, actions})
+  await sendPrintOrWordDocument(ctx, deps, document, {...model, ...page}, {...extras, view, actions})
 }
 
 /** Sends a rendered or archived document as a print page or a Word file. */

@@ -81,6 +81,8 @@ export type DocumentDraftTable = {
   printedSignerId: string | null
   /** The `hashDocumentText` of the latest copy for signing, until that draft is archived. */
   printedHash: string | null
+  /** The hash and the `BuiltDocument.changing` of each day's last copy for signing, until that draft is archived. */
+  printedContent: Json<Record<Day, {hash: string; content: object}>> | null
   /** When the draft was last printed for signing. It is out for signature while it has a `printedHash`. */
   copyPrintedAt: string | null
   copyPrintedOn: Day | null

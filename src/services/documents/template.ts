@@ -34,6 +34,11 @@ export type BuiltDocument<Model extends DocumentPage = DocumentPage> = {
   requestId?: string | null | undefined
   /** Set this if the document is signed in the name of an office. The view model must contain its `model`. */
   signing?: DocumentSigning | undefined
+  /**
+   * The content that goes on changing while the paper waits for its signature. It is kept with the copy for signing, and
+   * the template reads it back with `findPrintedContent`.
+   */
+  changing?: object | undefined
 }
 
 /** An author's current rights and restrictions on a document. */

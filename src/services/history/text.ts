@@ -125,7 +125,7 @@ const minBuddhistYear = 2400
 const instantForm = /^\d{4}-\d\d-\d\dT/
 
 /** Fields that hold a unit's id although they are not named `unitId`. */
-const unitFields = new Set(['agencyId', 'parentId', 'reportsToId', 'mergedIntoId'])
+const unitFields = new Set(['agencyId', 'otherAgencyIds', 'parentId', 'reportsToId', 'mergedIntoId'])
 const matterFields = new Set(['joinedToId', 'aboutId'])
 
 /** Looks up a record's name by subject and id. Used to display fields that hold an id, such as `unitId`. */

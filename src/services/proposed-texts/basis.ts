@@ -50,6 +50,10 @@ export function findDifference(text: ProposedValue, basis: string, proposal: Pro
   }
 }
 
+/** Lists the lines of a text that somebody wrote, as opposed to those of the proposal from which it was written. */
+export const listOwnLines = (text: ProposedValue, basis: string | null): string[] =>
+  findDifference(text, basis ?? '', null).own
+
 /** Applies the changes of a proposal to an edited text. Each new line follows the line that precedes it in the proposal. */
 export function applyDifference(text: string, basis: string, proposal: string): string {
   const {added, removed} = findDifference(text, basis, proposal)

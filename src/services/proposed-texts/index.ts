@@ -5,6 +5,7 @@ import {allUsersAudience} from '#services/tasks'
 import {deleteOrphanedBases} from './basis.store.ts'
 import {createSourceListeners, listChangedSourceTasks, listProposedTexts} from './sent-texts.ts'
 
+export {listOwnLines} from './basis.ts'
 export {listChangedSourceNotes} from './changed-source-note.ts'
 export {createFormProposals, readProposalAnswers} from './proposal.form.ts'
 export {defineProposedTexts, type ProposalAnswers} from './proposed-texts.ts'

@@ -31,3 +31,27 @@ onceOf(test)('a finding that is long overdue shows its latest missed round, and 
   t.is(roundsIn(text).length, 10)
   for (const fold of ['response', 'earlier-steps', 'tort']) t.true(text.includes(`folded" id="${fold}">`), fold)
 })
+
+onceOf(test)(
+  'the example’s district round has each district’s own dates and findings, and one debt that is still open',
+  async (t) => {
+    const {deps, chief} = await openAsChiefAuditor(t)
+    const [open, ...others] = await deps.db
+      .selectFrom('finding')
+      .select(['id', 'engagementId'])
+      .where('commonId', 'is not', null)
+      .where('closedOn', 'is', null)
+      .execute()
+    t.deepEqual(others, [])
+    t.true((await chief.get('/audit/findings')).text.includes(`/audit/findings/${open?.id}`))
+    t.regex((await chief.get(`/audit/findings/${open?.id}`)).text, /18,720.*4,320/s)
+    const rows: {note: string; findings: string; letters: unknown[]}[] = (
+      await chief.getJson(`/audit/engagements/${open?.engagementId}`)
+    ).json().agencies.rows
+    t.deepEqual(
+      rows.map(({findings, letters}) => [findings, letters.length]),
+      ['1', '2', '2', '1', '0'].map((count) => [count, 3]),
+    )
+    t.is(new Set(rows.map(({note}) => note)).size, 5)
+  },
+)

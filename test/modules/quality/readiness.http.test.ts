@@ -39,7 +39,7 @@ const rowsOf = async (query = '', edition = 'global-2024'): Promise<Map<string, 
  * 15 January 2570.
  */
 const byHand: Record<string, number> = {
-  '1.1': 100, // The one disputed finding was reported to the governor; yesterday's serious finding is not yet late.
+  '1.1': 100, // The disputed findings were reported to the governor; yesterday's serious finding is not yet late.
   '1.2': 200 / 3, // One of three auditors has not acknowledged the code of ethics.
   '1.3': 0, // One of the six standards that need manually added evidence.
   '2.1': 100,
@@ -48,10 +48,10 @@ const byHand: Record<string, number> = {
   '3.1': 0,
   '3.2': 0, // No auditor had 40 training hours in fiscal year 2569: they had 24, 30 and 12.
   '4.1': 100, // The audit unit did a self-assessment on 20 October 2569.
-  '4.2': 100, // Six programmes were approved before fieldwork; four reports had their working papers reviewed.
-  '4.3': 100, // All three closed findings were verified.
+  '4.2': 100, // Seven programmes were approved before fieldwork; five reports had their working papers reviewed.
+  '4.3': 100, // All eight closed findings were verified.
   '5.1': 0,
-  '5.2': 100, // Three audit reports have received a decision, and all three were sent out.
+  '5.2': 100, // Four audit reports have received a decision, and all four were sent out.
   '6.1': 100,
   '6.2': 100, // The charter was reviewed on 30 December 2568, and is next due by the end of fiscal year 2570.
   '6.3': 100,
@@ -61,7 +61,7 @@ const byHand: Record<string, number> = {
   '8.2': 100,
   '8.3': 100, // October's self-assessment was reported to the governor on the same day.
   '8.4': 100, // The external assessment of 30 June 2565 is valid until 30 June 2570.
-  '9.1': 100, // All twelve auditable areas have a risk assessment for 2569 and 2570.
+  '9.1': 100, // All seventeen auditable areas have a risk assessment for 2569 and 2570.
   '9.2': 100, // The long-term plan covers 2568 to 2571.
   '9.3': 100,
   '9.4': 75, // Standard 9.4 scores 75%: both annual plans are based on a risk assessment, but one was approved two days late.
@@ -71,11 +71,11 @@ const byHand: Record<string, number> = {
   '10.3': 0,
   '11.1': 100,
   '11.2': 100,
-  '11.3': 100, // Four reports met the two-month limit; two more are not due until February and March.
+  '11.3': 100, // Five reports met the two-month limit; two more are not due until February and March.
   '11.4': 0,
   '11.5': 100,
   '12.1': 100,
-  '12.2': 100, // Counts the three items that remained in the 2569 plan, and that year's annual report.
+  '12.2': 100, // Counts the four items that remained in the 2569 plan, and that year's annual report.
   '12.3': 100,
   '13.1': 100,
   '13.2': 100,
@@ -90,7 +90,7 @@ const byHand: Record<string, number> = {
   '14.5': 100,
   '14.6': 100,
   '15.1': 100,
-  '15.2': 50, // Standard 15.2 scores 50%. All closed findings were verified, but none of the eight open findings was followed up within 60 days.
+  '15.2': (100 + 400 / 9) / 2, // All closed findings were verified, and four of the nine open ones were followed up within 60 days.
 }
 
 const shown = (percent: number): string => `${Math.floor(percent + 1e-9)}%`
@@ -152,7 +152,7 @@ test.serial('a standard’s readiness links to the records that it is based on',
   )
   for (const {href} of [...inTime.against.items, ...inTime.shows.items]) t.is((await house.chief.get(href)).status, 200)
   const late = (await house.governor.getJson('/audit/quality/standards/15.2')).json().standards[0]
-  t.is(late.sights[0].against.items.length, 8)
+  t.is(late.sights[0].against.items.length, 5)
   t.is(late.add, null)
   for (const {href} of late.sights[0].against.items) t.is((await house.governor.get(href)).status, 200)
 })
@@ -201,14 +201,14 @@ test.serial('the monitoring page shows each quarter’s figures, with links to t
   const {charts, age} = (await chief.getJson('/audit/quality/monitoring')).json()
   const columns = (id: string) => charts.find((chart: {id: string}) => chart.id === id).columns
   const values = (id: string) => columns(id).map(({value}: {value: string | null}) => value)
-  t.deepEqual(values('planCarriedOut'), ['3/5', '5/5', '0/3', '2/3', '3/3', '3/3', '0/4', '1/4'])
-  t.deepEqual(values('reportInTime'), ['1/1', '2/2', null, '2/2', '2/2', null, null, '1/1'])
-  t.deepEqual(values('implemented'), ['2/5', '1/4', '1/5', '1/7', '1/10', '2/9', '0/9', '0/12'])
+  t.deepEqual(values('planCarriedOut'), ['3/5', '5/5', '0/4', '2/4', '3/4', '4/4', '0/4', '1/4'])
+  t.deepEqual(values('reportInTime'), ['1/1', '2/2', null, '2/2', '2/2', '1/1', null, '1/1'])
+  t.deepEqual(values('implemented'), ['2/5', '1/4', '1/5', '1/7', '1/16', '7/15', '0/10', '0/13'])
   t.deepEqual(values('training'), [null, null, null, '66', null, null, '60', null])
-  t.is(age.rows.at(-1).value, '8 ข้อ')
+  t.is(age.rows.at(-1).value, '9 ข้อ')
   const page = (await governor.getJson(columns('implemented').at(-1).href)).json()
   const open = page.measures.find(({id}: {id: string}) => id === 'implemented').groups[0].items
-  t.is(open.length, 12)
+  t.is(open.length, 12, 'the page shows twelve of the thirteen')
   t.is(open[0].note, 'ค้าง 582 วัน')
   for (const {href} of open) t.is((await governor.get(href)).status, 200)
   for (const quarter of ['2570-3', '2570-5', '2399-1', 'now'])

@@ -13,7 +13,7 @@ const untold: Reasons = {
     '*.id *.version *.accessVersion *.place *.position position.number indicator.number *.sortKey *.searchText *.shelf ' +
     '*.numberKey *.referenceKey *.numberYear officialTrigram.* resolutionTrigram.* official.nationalIdIndex file.chunks',
   'is what the type of the event says':
-    '*.state personnelOrder.issued officialEntry.removed followUp.kind improvementFollowUp.kind',
+    '*.state personnelOrder.issued officialEntry.removed followUp.kind improvementFollowUp.kind engagementAgency.isAudited',
   'is a paper as it went up, which its event seals with a hash':
     '*.document *.figures *.content *.names agreementChange.newEdition agreementChange.oldEdition certificate.said ' +
     'agreementReport.progress agreementReport.scale engagement.atReport',
@@ -46,7 +46,11 @@ const untold: Reasons = {
   'repeats its event as a sentence for the overseers': 'alert.message',
   'follows from the signer’s name and the register': 'signature.unverified signature.signerOffice',
   'is logged as probationEvaluationNumber': 'probationEvaluation.number',
+  'is told by the event of each file': 'signature.scans',
   'is told by their numbers': 'reportOrder.findingIds',
+  'is told by the follow-up event of each finding': 'followUpLetter.followUpIds',
+  'is told as the letter in the history of the engagement': 'finding.letterId',
+  'is withheld from external assessors, who read the history': 'annualAuditReport.mainFindings',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page ethicsActivity.plannedId',
@@ -88,8 +92,8 @@ const untoldAtFirst: Reasons = {
     'agreementReport.* personnelOrderLine.* improvementAction.* sampledEngagement.* registerKind.* ' +
     'register.* planEdition.* distribution.*',
   'is copied from an earlier record or from the register':
-    'auditable.* agendaOffer.* engagementObjective.* planItem.kind planOmission.reason',
-  'is told in another unit': 'auditorTraining.minutes workHours.minutes indicatorResult.value',
+    'auditable.* agendaOffer.* engagementObjective.* planItem.kind planItem.otherAgencyIds planOmission.reason',
+  'is told in another unit': 'auditorTraining.minutes workHours.minutes workHours.isSpread indicatorResult.value',
   'is told by its length, as it may be many pages':
     'auditCharter.text longTermAuditPlan.strategy engagementReport.summary',
   'is how a file was read; the file and the hash of its rows are told': 'ledger.fields ledger.sheets',

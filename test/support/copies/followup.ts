@@ -17,9 +17,23 @@ export const followupCopies: Copy[] = [
     test: 'modules/audit/follow-up/finding/receipt.http.test.ts',
   },
   {
+    what: 'the findings of an unsent follow-up letter, and whether an agency has replied to a sent one',
+    follows: 'derived',
+    test: 'modules/audit/follow-up/round/round.http.test.ts',
+  },
+  {
     what: 'the figures of an annual audit report that is not submitted, from the findings',
     follows: 'derived',
     test: 'modules/audit/follow-up/finding/deadline-and-balance.http.test.ts',
+  },
+  {
+    what: 'the main findings, risks, financial control and lawsuits of an annual audit report, from the records',
+    texts: 'audit.annual-report',
+    test: 'modules/audit/follow-up/annual-report/proposed-texts.http.test.ts',
+  },
+  {
+    what: 'the texts of an annual audit report, from last year’s report',
+    stays: 'The writer accepts them as this year’s own texts.',
   },
   {
     what: 'the report of a quality assessment that is not submitted, from its verdict, scores and improvement plan',

@@ -10,6 +10,7 @@ import {dispatchRouteAccess} from './addresses/dispatch.ts'
 import {documentRouteAccess} from './addresses/documents.ts'
 import {dutyEditorAccounts, dutyRouteAccess} from './addresses/duty.ts'
 import {ethicsRouteAccess} from './addresses/ethics.ts'
+import {followUpRoundRouteAccess} from './addresses/follow-up-round.ts'
 import {giftRouteAccess} from './addresses/gift.ts'
 import {integrityRouteAccess} from './addresses/integrity.ts'
 import {buildLeaveRouteAccess} from './addresses/leave.ts'
@@ -206,6 +207,16 @@ const engagements: Record<string, RouteAccess> = {
   'POST /audit/engagements/:id/results': audits,
   'GET /audit/engagements/:id/paper-reviews': reviews,
   'POST /audit/engagements/:id/paper-reviews': reviews,
+  'GET /audit/engagements/:id/grid': audits,
+  'POST /audit/engagements/:id/grid': audits,
+  'GET /audit/engagements/:id/findings/common': audits,
+  'POST /audit/engagements/:id/findings/common': audits,
+  'GET /audit/engagements/:id/agencies': headsAudit,
+  'POST /audit/engagements/:id/agencies': headsAudit,
+  'GET /audit/engagements/:id/agencies/:agency/withdrawal': headsAudit,
+  'POST /audit/engagements/:id/agencies/:agency/withdrawal': headsAudit,
+  'GET /audit/engagements/:id/agencies/:agency/notice-correction': headsAudit,
+  'POST /audit/engagements/:id/agencies/:agency/notice-correction': headsAudit,
   'GET /audit/engagements/:id/wrap-up': headsAudit,
   'POST /audit/engagements/:id/wrap-up': headsAudit,
   'GET /audit/engagements/:id/response-letter': audits,
@@ -613,6 +624,8 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /audit/engagements/:id/hours': readsEngagement,
   'GET /audit/engagements/:id/hours/new': audits,
   'POST /audit/engagements/:id/hours': audits,
+  'GET /audit/engagements/:id/hours/team': headsAudit,
+  'POST /audit/engagements/:id/hours/team': headsAudit,
   'GET /audit/engagements/:id/hours/:hours/removal': audits,
   'POST /audit/engagements/:id/hours/:hours/removal': audits,
   'GET /audit/engagements/:id/referrals': readsEngagement,
@@ -746,7 +759,7 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /audits/requests/:id': answersAudits,
   'POST /audits/requests/:id/delivery': answersAudits,
   'GET /audits/findings/:id': answersAudits,
-  'GET /audits/findings/:id/letters': answersAudits,
+  'GET /audits/follow-up-letters/:id': answersAudits,
   'GET /audits/findings/:id/response': answersAudits,
   'POST /audits/findings/:id/response': answersAudits,
   'POST /audits/findings/:id/response/files/:file/removal': answersAudits,
@@ -782,6 +795,7 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'POST /audit/findings/:id/answer-letter': audits,
   'GET /audit/findings/:id/progress-letter': audits,
   'POST /audit/findings/:id/progress-letter': audits,
+  ...followUpRoundRouteAccess,
   'GET /audit/findings/import': audits,
   'POST /audit/findings/import': audits,
   'GET /audit/engagements/:id/report/revision': headsAudit,

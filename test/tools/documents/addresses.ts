@@ -77,6 +77,11 @@ const records: Record<string, Records> = {
   '/audit/findings/:id': ['chief-auditor', 'select id from finding order by serious_reported_on desc, id'],
   '/audit/findings/editions/:id': ['chief-auditor', ids('finding_edition')],
   '/audit/findings/report': ['chief-auditor', `select '1/10/2569' as "from", '15/1/2570' as "to"`],
+  '/audit/findings/rounds/:id': ['chief-auditor', ids('follow_up_round')],
+  '/audit/findings/rounds/:id/letters/:letter': [
+    'chief-auditor',
+    'select round_id, id from follow_up_letter order by id',
+  ],
   '/audit/long-term-plans/:id': ['chief-auditor', ids('long_term_audit_plan')],
   '/audit/plans/:id': ['chief-auditor', ids('annual_audit_plan')],
   '/audit/quality/assessments/:id': ['chief-auditor', ids('quality_assessment')],

@@ -75,6 +75,7 @@ once('no document has an unfilled placeholder, a missing value or a message key'
 /** Matches the names of drafts, and of documents that are printed to be completed by hand. */
 const filledInByHand = [
   /-(draft|draft-supplement|open)$/,
+  /^audit-findings-rounds-(letters-)?one$/,
   /^decisions-folder$/,
   /^integrity-dockets-order-receipt$/,
   /^meetings-attendance$/,

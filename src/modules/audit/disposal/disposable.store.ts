@@ -4,6 +4,7 @@
 
 import {sql} from 'kysely'
 import {type Ability, inBatches, lockRow, type Reader, type Tx, translator} from '#core'
+import {pluckIds} from '#lib'
 import {deleteResultsOfRecords} from '#modules/compliance'
 import {reconcileRecordGrants} from '#services/accounts'
 import {
@@ -14,6 +15,7 @@ import {
   wipeDataAttachedToRecords,
 } from '#services/disposal'
 import type {Day} from '#thai'
+import {listEngagementAgencies} from '../fieldwork/agency/engagement-agency.store.ts'
 import {engagementRuleSubject} from '../fieldwork/engagement/engagement.rule-subject.ts'
 import {engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../fieldwork/engagement/engagement.ts'
@@ -21,6 +23,7 @@ import type {EngagementTable} from '../fieldwork/engagement/tables.ts'
 import {coolingOffWindow} from '../fieldwork/team/impairment.ts'
 import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
 import {findingRuleSubject} from '../follow-up/finding/rule-subject/rule-subject.ts'
+import {wipeFollowUpLetters} from '../follow-up/round/letter-disposal.store.ts'
 import {loadAuditorNames} from '../planning/auditor/auditor.store.ts'
 import {
   collectEngagementRowIds,
@@ -154,7 +157,11 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   const [ended] = await endedEngagements(db, tx.ability, today, id)
   if (!ended) throw new Error(`engagement ${id} has not ended`)
   const ids = await collectEngagementRowIds(db, id)
-  const records: Record<string, string[]> = {Engagement: [id]}
+  // The rows of the agencies stay, but the letters that are archived under their IDs do not.
+  const records: Record<string, string[]> = {
+    Engagement: [id],
+    EngagementAgency: pluckIds(await listEngagementAgencies(db, id)).filter((each) => each !== id),
+  }
   for (const {table, subjects = []} of engagementDependentTables)
     for (const name of subjects) records[name] = ids.get(table) ?? []
   for (const {subject, subjectId} of await listRemovedPapersAndLedgers(db, row))
@@ -166,10 +173,12 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   // only after the audit trail records the wipe.
   await db.deleteFrom('evidence').where('engagementId', '=', id).execute()
   await wipeDataAttachedToRecords(tx, records)
+  await wipeFollowUpLetters(tx, id)
   await deleteEngagementDependents(db, ids)
   await inBatches([...ids.values()].flat(), (some) => db.deleteFrom('searchEntry').where('id', 'in', some).execute())
   await deleteResultsOfRecords(tx, engagementRuleSubject.subject.name, [id])
   await deleteResultsOfRecords(tx, findingRuleSubject.subject.name, ids.get('finding') ?? [])
+  await db.updateTable('engagementAgency').set({withdrawnReason: null}).where('engagementId', '=', id).execute()
   await engagements.update(tx, row, {...clearedColumns, endedOn: ended.endedOn, destroyedOn: today})
 }
 

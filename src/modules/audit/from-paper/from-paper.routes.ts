@@ -26,13 +26,7 @@ import {createHasAuditorsCheck} from '../set-up.ts'
 import {auditReportFromPaperFields} from './approval.fields.ts'
 import {fieldworkFromPaperFields, recordFieldworkFromPaper} from './engagement.actions.ts'
 import {buildExampleFindingRow, buildFindingsImport} from './finding-import.actions.ts'
-import {
-  findingWithdrawal,
-  progressLetterFields,
-  recordProgressLetter,
-  recordResponseLetter,
-  responseLetterFields,
-} from './letter.actions.ts'
+import {findingWithdrawal, recordResponseLetter, responseLetterFields} from './letter.actions.ts'
 import {maxAuditImportRows} from './opening-table.ts'
 import {buildPlanItemsImport, examplePlanItemRow} from './plan-import.actions.ts'
 import {recordAuditReportFromPaper} from './report.actions.ts'
@@ -128,21 +122,14 @@ function exampleRoutes(router: Routes, deps: Deps): void {
 function agencyLetterRoutes(router: Routes, deps: Deps): void {
   const load = createRecordByIdLoader(deps, findings, 'follow-up')
   const form = formGroup<FindingTable>(router, deps, {...group, load, above: buildFindingFormCrumbs})
-  const common = {requireOpen: assertFindingInFollowUp, version: (row: FindingTable) => row.version}
   form('answer', {
-    ...common,
     path: `${findingPath(':id')}/answer-letter`,
+    requireOpen: assertFindingInFollowUp,
+    version: (row) => row.version,
     fields: responseLetterFields,
     widgets: createSignerWidgets(deps, 'agency-answered'),
     check: validateLetterResponse,
     run: (tx, finding, input, {version}) => recordResponseLetter(tx, deps, finding.id, {...input, version}),
-  })
-  form('progress', {
-    ...common,
-    path: `${findingPath(':id')}/progress-letter`,
-    fields: progressLetterFields,
-    widgets: createSignerWidgets(deps, 'agency-progressed'),
-    run: (tx, {id}, input, {version}) => recordProgressLetter(tx, deps, id, {...input, version}),
   })
   form('mistake', {
     path: `${findingPath(':id')}/mistake`,

@@ -1,7 +1,7 @@
 // Records an agency's letters about a finding, and withdraws entries that an auditor made by mistake.
 
-import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
-import {conflict, invalidField, notFound, Refusal} from '#lib'
+import {can, type Deps, type Reader, type ReasonOnlyInput, type Tx} from '#core'
+import {conflict, invalidField, type Message, notFound, Refusal} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
 import {
   commonPaperRecordFields,
@@ -11,7 +11,7 @@ import {
   type SignatureHandler,
 } from '#services/signatures'
 import {bangkokDay, type Day} from '#thai'
-import {field, type VersionedInput} from '#web'
+import type {VersionedInput} from '#web'
 import {letterRemedyFields, responseFields} from '../follow-up/auditee/response.fields.ts'
 import {findCurrentResponses} from '../follow-up/auditee/response.ts'
 import {responseFilesSubject} from '../follow-up/finding/answer/answer.ts'
@@ -31,32 +31,35 @@ import {
   isGovernorOrderEntry,
   wouldMakeCompletionOnTime,
 } from '../follow-up/finding/follow-up/follow-up.ts'
+import {followUpWithdrawal} from '../follow-up/finding/follow-up/follow-up.withdrawal.actions.ts'
+import {withdrawStepReceipts} from '../follow-up/finding/receipt/receipt.actions.ts'
+import {acceptsReceipts} from '../follow-up/finding/receipt/receipt.ts'
 import type {FindingTable} from '../follow-up/finding/tables.ts'
 
 const letter = {...commonPaperRecordFields, scans: requiredScansField}
 const {stance, reasons, action} = responseFields
 
 export const responseLetterFields = {...letter, stance, reasons, action, ...letterRemedyFields}
-export const progressLetterFields = {
-  ...letter,
-  percent: field.integer(0, 100, {label: 'auditee.progressForm.percent'}),
-  words: field.prose(8000, {label: 'auditee.progressForm.words'}),
-}
+
+type ReportLetter = VersionedInput<typeof letter> & {words: string}
 
 /**
- * Locks an audit finding before a letter from the audited agency is recorded on it. The letter must not be dated before
- * the finding was issued or last amended. Nor may it be older than the agency's previous responses and progress
- * reports.
+ * Finds the earliest date that an agency's next letter on a finding can have. The letter must not be dated before the
+ * finding was issued or last amended, nor before the agency's previous responses and progress reports.
  */
+export async function findEarliestLetterDate(db: Reader, {id, issuedOn}: FindingTable): Promise<Day> {
+  const steps = (await listEffectiveFollowUps(db, id)).filter(({kind}) => kind === 'progress' || kind === 'amended')
+  const days = [
+    ...steps.map(({onDay}) => onDay),
+    ...(await listFindingResponses(db, id)).map((it) => it.confirmedOn ?? ''),
+  ]
+  return [issuedOn ?? '', ...days].sort().at(-1) ?? ''
+}
+
 async function lockFindingForLetter(tx: Tx, id: string, {doneOn, version}: {doneOn: string; version: number}) {
   const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
   assertFindingInFollowUp(finding)
-  const steps = (await listEffectiveFollowUps(tx.db, id)).filter(({kind}) => kind === 'progress' || kind === 'amended')
-  const days = [
-    ...steps.map(({onDay}) => onDay),
-    ...(await listFindingResponses(tx.db, id)).map((it) => it.confirmedOn ?? ''),
-  ]
-  const day = [finding.issuedOn ?? '', ...days].sort().at(-1) ?? ''
+  const day = await findEarliestLetterDate(tx.db, finding)
   if (doneOn < day) throw invalidField('doneOn', 'auditPaper.problem.beforeEarlier', {day})
   return finding
 }
@@ -98,27 +101,34 @@ export async function recordResponseLetter(
  * Checks a progress letter about a finding whose correction the auditors have already verified. The letter is accepted
  * only if it is the first to report completion and is dated no later than the verification.
  */
-function assertPrecedesVerification({verifiedOn, doneReportedOn}: FindingTable, onDay: Day, percent: number): void {
-  if (verifiedOn === null) return
-  if (doneReportedOn !== null) throw conflict('auditee.problem.verifiedAlready')
-  if (percent < 100 || onDay > verifiedOn)
-    throw new Refusal('conflict', {key: 'auditPaper.problem.afterVerification', values: {day: verifiedOn}})
+export function findObstacleAfterVerification(
+  {verifiedOn, doneReportedOn}: FindingTable,
+  onDay: Day,
+  percent: number,
+): Message | null {
+  if (verifiedOn === null) return null
+  if (doneReportedOn !== null) return {key: 'auditee.problem.verifiedAlready'}
+  const isRefused = percent < 100 || onDay > verifiedOn
+  return isRefused ? {key: 'auditPaper.problem.afterVerification', values: {day: verifiedOn}} : null
+}
+
+/** @throws Refusal conflict: the finding is not open, the agency has not responded yet, or it is already verified */
+export function assertTakesProgressLetter(finding: FindingTable, onDay: Day, percent: number): void {
+  assertFindingInFollowUp(finding)
+  if (finding.state === 'issued') throw conflict('auditPaper.problem.answerFirst')
+  const obstacle = findObstacleAfterVerification(finding, onDay, percent)
+  if (obstacle) throw new Refusal('conflict', obstacle)
 }
 
 /**
  * Records an agency's progress letter. A letter that reports 100 percent sets the completion date.
- * @throws Refusal conflict: the agency has not responded yet, or the finding is already verified; invalid at `doneOn`
+ * @returns the id of the step
+ * @throws Refusal conflict; invalid at `doneOn`
  */
-export async function recordProgressLetter(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  input: VersionedInput<typeof progressLetterFields>,
-) {
+export async function recordProgressLetter(tx: Tx, deps: Deps, id: string, input: ReportLetter & {percent: number}) {
   const finding = await lockFindingForLetter(tx, id, input)
-  if (finding.state === 'issued') throw conflict('auditPaper.problem.answerFirst')
   const {doneOn: onDay, words, percent} = input
-  assertPrecedesVerification(finding, onDay, percent)
+  assertTakesProgressLetter(finding, onDay, percent)
   const done = {
     percent,
     doneReportedOn: percent === 100 ? (finding.doneReportedOn ?? onDay) : null,
@@ -129,6 +139,20 @@ export async function recordProgressLetter(
   const step = {onDay, words, percent}
   const partId = await saveFollowUp(tx, finding, 'progress', step, {state: 'in-progress', ...done}, event)
   await recordSignature(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
+  return partId
+}
+
+/**
+ * Records what an agency's letter says about the money that it owes on a finding, which may be closed. The finding's
+ * progress stays as it is.
+ * @returns the id of the step
+ */
+export async function recordRepaymentLetter(tx: Tx, deps: Deps, id: string, input: ReportLetter) {
+  const finding = await lockFindingForFollowUp(tx, id, 'follow-up', input.version)
+  if (!acceptsReceipts(finding)) throw conflict('receipt.problem.nothingDue')
+  const partId = await saveFollowUp(tx, finding, 'repayment-reported', {onDay: input.doneOn, words: input.words}, {})
+  await recordSignature(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
+  return partId
 }
 
 async function lockOpenFinding(tx: Tx, id: string): Promise<FindingTable> {
@@ -169,10 +193,20 @@ export const agencyResponseOnPaperHandler: SignatureHandler = {
 export const agencyProgressOnPaperHandler: SignatureHandler = {
   ...agencyLetterActBase,
   label: 'followUp.kind.progress',
-  async withdraw(tx, {subjectId, partId}, reason) {
+  async withdraw(tx, {subjectId, partId}, reason, deps) {
+    await lockFindingForFollowUp(tx, subjectId, 'follow-up', null)
+    const steps = await listEffectiveFollowUps(tx.db, subjectId)
+    const repayment = steps.find(({id, kind}) => id === partId && kind === 'repayment-reported')
+    if (repayment)
+      return followUpWithdrawal.run(
+        tx,
+        deps,
+        {id: repayment.id, parentId: subjectId, version: null},
+        {reason, dueOn: null},
+      )
     const finding = await lockOpenFinding(tx, subjectId)
-    const [last, ...earlier] = (await listEffectiveFollowUps(tx.db, subjectId))
-      .filter((it) => it.kind !== 'followed-up' && !isGovernorOrderEntry(it))
+    const [last, ...earlier] = steps
+      .filter((it) => it.kind !== 'followed-up' && it.kind !== 'repayment-reported' && !isGovernorOrderEntry(it))
       .reverse()
     if (last?.id !== partId) throw conflict('auditPaper.problem.notLast')
     const before = earlier.find(({kind}) => ['progress', 'reopened', 'amended'].includes(kind))
@@ -182,6 +216,7 @@ export const agencyProgressOnPaperHandler: SignatureHandler = {
       doneReportedOn: isDone ? deriveCompletionDates(earlier.toReversed()).doneReportedOn : null,
     }
     await saveFollowUp(tx, finding, 'progress-withdrawn', {onDay: tx.today, words: reason}, changes)
+    await withdrawStepReceipts(tx, last, reason)
   },
 }
 

@@ -15,6 +15,7 @@ import {isMembershipActiveOnOrAfter} from '../fieldwork/team/team.ts'
 import {handOverTortCase} from '../follow-up/tort/tort.actions.ts'
 import {changeAnnualPlanItem} from '../planning/plan/annual-audit-plan.actions.ts'
 import type {PlanItemValues} from '../planning/plan/annual-audit-plan.fields.ts'
+import {listPlanItemAgencyIds} from '../planning/plan/annual-audit-plan.ts'
 import {annualPlanItems} from '../planning/plan/plan-item.store.ts'
 import {
   listBarredAuditorWarnings,
@@ -153,6 +154,7 @@ export async function handOverDraftPlanItem(tx: Tx, {id, from, to, day}: Respons
   await changeAnnualPlanItem(tx, plan.planId, id, {
     ...item,
     kind: item.kind as PlanItemValues['kind'],
+    otherAgencyIds: listPlanItemAgencyIds(item).slice(1),
     months,
     auditors,
   })

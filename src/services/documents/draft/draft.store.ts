@@ -1,5 +1,6 @@
 import {isDuplicateKeyError, type Reader, type Writer} from '#core'
-import {newId} from '#lib'
+import {newId, readJson} from '#lib'
+import type {Day} from '#thai'
 import type {DocumentDraftTable} from '../tables.ts'
 
 /** A document, by the name of its template and the ID of its record. */
@@ -45,6 +46,7 @@ const blank = {
   printedId: null,
   printedSignerId: null,
   printedHash: null,
+  printedContent: null,
   copyPrintedAt: null,
   copyPrintedOn: null,
 }
@@ -77,7 +79,14 @@ export const clearPrintout = (
 ) =>
   db
     .updateTable('documentDraft')
-    .set({[column]: null})
+    .set({[column]: null, ...(column === 'printedHash' && {printedContent: null})})
     .where('subjectId', '=', subjectId)
     .where('kind', '=', kind)
     .execute()
+
+/** Finds the `BuiltDocument.changing` of the latest copy for signing that was printed by `signedOn`. */
+export async function findPrintedContent<Content>(db: Reader, address: DocumentAddress, signedOn: Day) {
+  const byDay = readJson((await findDocumentDraft(db, address))?.printedContent ?? '{}')
+  const days = Object.keys(byDay).filter((day) => day <= signedOn)
+  return byDay[days.sort().at(-1) ?? '']?.content as Content | undefined
+}

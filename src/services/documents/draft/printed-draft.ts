@@ -1,7 +1,7 @@
 // Remembers how a draft was printed, so that the archive holds what was signed.
 
 import type {Deps, Reader, Tx} from '#core'
-import {newId} from '#lib'
+import {newId, readJson} from '#lib'
 import {type Ctx, translatorFor, withQuery} from '#web'
 import {listDocumentEditions} from '../issued.store.ts'
 import {hashDocumentText} from '../layout/same-content.ts'
@@ -57,11 +57,12 @@ export async function noteCopyForSigning(ctx: Ctx, deps: Deps, document: Pending
     await savePrintout(ctx, deps, address, {unitId, printedHash})
 }
 
-/** Asks the person to confirm if a document's text is not that of its latest copy for signing, and forgets that copy. */
+/** Asks the person to confirm if a document's text is not that of a noted copy for signing, and forgets those copies. */
 export async function compareWithPrintout(tx: Tx, address: DocumentAddress, hashText: () => Promise<string | null>) {
-  const printedHash = (await findDocumentDraft(tx.db, address))?.printedHash
+  const {printedHash, printedContent} = (await findDocumentDraft(tx.db, address)) ?? {}
   if (!printedHash) return
-  if (printedHash !== (await hashText())) tx.ask?.({key: 'original.question.changedSincePrinting'})
+  const hashes = [printedHash, ...Object.values(readJson(printedContent ?? '{}')).map(({hash}) => hash)]
+  if (!hashes.includes((await hashText()) ?? '')) tx.ask?.({key: 'original.question.changedSincePrinting'})
   await clearPrintout(tx.db, address, 'printedHash')
 }
 
@@ -85,7 +86,8 @@ export async function notePrintedDraft(
   {
     wording,
     signing,
-  }: Pick<BuiltDocument, 'wording'> & {signing?: Pick<DocumentSigning, 'signers' | 'unitId'> | undefined},
+    changing,
+  }: Pick<BuiltDocument, 'wording' | 'changing'> & {signing?: Pick<DocumentSigning, 'signers' | 'unitId'> | undefined},
   sheet?: DocumentViewAndModel,
 ): Promise<DocumentNote[]> {
   const unitId = signing?.unitId ?? wording?.unitId
@@ -95,11 +97,20 @@ export async function notePrintedDraft(
   const printedSignerId = signer?.id ?? null
   if (signer && sheet && isCleanCopyRequested(ctx)) await notePrintedSignature(ctx, deps, address, unitId, signer)
   const firstPrint = wording && !printedId ? {wordingKind: wording.kind, printedId: newId()} : null
-  const before = (await findDocumentDraft(deps.db, address)) ?? {printedSignerId: null}
+  const before = (await findDocumentDraft(deps.db, address)) ?? {printedSignerId: null, printedContent: null}
+  const hash = sheet && isCleanCopyRequested(ctx) ? hashSheet(deps, sheet) : null
+  const today = deps.clock.today()
   const copy =
-    sheet && isCleanCopyRequested(ctx)
-      ? {printedHash: hashSheet(deps, sheet), copyPrintedAt: deps.clock.now(), copyPrintedOn: deps.clock.today()}
-      : null
+    hash === null
+      ? null
+      : {
+          printedHash: hash,
+          printedContent: changing
+            ? JSON.stringify({...readJson(before.printedContent ?? '{}'), [today]: {hash, content: changing}})
+            : null,
+          copyPrintedAt: deps.clock.now(),
+          copyPrintedOn: today,
+        }
   if (firstPrint || printedSignerId !== before.printedSignerId || copy)
     await savePrintout(ctx, deps, address, {unitId, printedSignerId, ...copy, ...firstPrint})
   return wording && printedId ? listNewerDefaultNotes(ctx, deps, address, wording, printedId) : []

@@ -1,6 +1,6 @@
 // Stores the number, the scan and the signer's handwritten changes of an archived document's signed original.
 
-import type {Deps, Reader, Tx} from '#core'
+import {type Deps, type Reader, type Tx, yieldToEventLoop} from '#core'
 import {orNotFound} from '#lib'
 import {storeFile} from '#services/files'
 import {
@@ -20,7 +20,7 @@ import {findLastEdition, listDocumentEditions} from '../issued.store.ts'
 import type {IssuedDocumentTable} from '../tables.ts'
 import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
 import {buildEditionSignature} from './archived-signature.ts'
-import type {SignedOriginalScanInput} from './original.fields.ts'
+import {printedSignersId, type SignedOriginalScanInput} from './original.fields.ts'
 import {findSignedOriginal} from './original.store.ts'
 
 type RegistryNumber = {letter: string | null; signedOn: Day | null}
@@ -121,7 +121,10 @@ export async function archiveSignedDocument(
 ): Promise<void> {
   // Without a scan or handwritten changes, the form may be issuing a document that is still to be printed and signed.
   if (signed.scan || signed.signerChanges) tx.recordsSignedPaper()
-  await archiveIssuedDocument(tx, deps, template, subjectId, {...issued, signerId: signed.signer, signedFor: record})
+  // One form can record dozens of letters.
+  await yieldToEventLoop()
+  const signerId = signed.signer === printedSignersId ? null : signed.signer
+  await archiveIssuedDocument(tx, deps, template, subjectId, {...issued, signerId, signedFor: record})
   await attachSignedOriginal(tx, deps, {kind: template.name, subjectId, record}, signed)
 }
 

@@ -18,3 +18,6 @@ export type SignedOriginalScanInput = {
   scan?: Upload | null | undefined
   signerChanges?: string | null | undefined
 }
+
+/** The choice in `signer` that keeps, for each of several documents, the signer whom its printout named. */
+export const printedSignersId = 'printed'

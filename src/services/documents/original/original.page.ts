@@ -21,16 +21,25 @@ declare module '#core' {
   }
 }
 
-type ShownEdition = {template: DocumentTemplate; row: IssuedDocumentTable; author: DocumentAuthorAccess | null}
+type ShownEdition = {
+  template: DocumentTemplate
+  row: IssuedDocumentTable
+  author: DocumentAuthorAccess | null
+  opensScan: boolean
+}
 
 /**
  * Sends the scan of an edition's signed original. The calling code must have checked that the user may open the
  * edition.
  * @throws Refusal not-found
  */
-export async function sendEditionScan(ctx: Ctx, deps: Deps, {template, row, author}: ShownEdition): Promise<void> {
+export async function sendEditionScan(
+  ctx: Ctx,
+  deps: Deps,
+  {template, row, author, opensScan}: ShownEdition,
+): Promise<void> {
   const fileId = (await findSignedOriginal(deps.db, row.id, parseQueryParams(ctx).letter === '2'))?.fileId
-  if (!fileId || author?.scanRefusal || !canOpenEditionScan(template, row, author)) throw notFound()
+  if (!fileId || author?.scanRefusal || !(opensScan || canOpenEditionScan(template, row, author))) throw notFound()
   await sendScanFile(ctx, deps, fileId)
 }
 
@@ -79,11 +88,9 @@ async function archivedNotes(
     const {fileId, signerChanges} = (await findSignedOriginal(db, id)) ?? {}
     const second = template.hasSecondLetter ? await findSignedOriginal(db, id, true) : undefined
     if (!fileId && !signerChanges && !second?.fileId) continue
-    const mayOpen = canOpenEditionScan(
-      template,
-      await loadDocumentEdition(db, row.kind, row.subjectId, edition),
-      author,
-    )
+    const mayOpen =
+      shown.opensScan ||
+      canOpenEditionScan(template, await loadDocumentEdition(db, row.kind, row.subjectId, edition), author)
     const refusal = mayOpen ? author?.scanRefusal : 'original.note.scanWithheld'
     const link = (key: string, letter: string | null) => ({
       text: t(refusal ?? key),

@@ -1,4 +1,5 @@
 // The part of a form that records a signed paper: who signed, on which date, under which number, and the scan.
+
 import type {Deps, Reader} from '#core'
 import type {Message} from '#lib'
 import {buildNoAuthorityMessage, buildSignerWidget} from '#services/signatures'
@@ -16,6 +17,7 @@ import {
   type SignatureBlock,
 } from '../draft/signing.ts'
 import type {DocumentTemplate} from '../template.ts'
+import {printedSignersId} from './original.fields.ts'
 import {listDuplicateRegistryNumberQuestions} from './original.ts'
 
 type SignedDocumentForm<R> = {
@@ -25,6 +27,8 @@ type SignedDocumentForm<R> = {
   number?: string
   /** The ID of the document's record. The default is the `id` of the form's record. */
   subjectId?(record: R): string
+  /** All documents of this kind that the form records together. Their printouts may name different signers. */
+  batch?(record: R): readonly {id: string}[]
   /** Loads the signers of a document that its template cannot draw before the form is saved. */
   signing?(record: R): Promise<DocumentSigning | undefined>
   /** The name of a checkbox without which the form records no signature. */
@@ -86,9 +90,16 @@ export function signedDocumentPart<R>(
     return typeof form.day === 'string' ? (input[form.day] as Day | null | undefined) : form.day(record, input)
   }
 
+  async function hasSeveralSigners(record: R) {
+    const {kind} = addressOf(record)
+    const ids = await Array.fromAsync(form.batch?.(record) ?? [], ({id}) =>
+      findStatedSignerId(deps.db, {kind, subjectId: id}, true),
+    )
+    return new Set(ids.filter(Boolean)).size > 1
+  }
   /** Loads the people who could sign on the stated date, and finds the stated signer among them. */
   async function loadStatedSigner(record: R, input: Record<string, unknown>) {
-    const isKept = input.signer === recordedSignerId && form.recorded?.(record)
+    const isKept = input.signer === printedSignersId || (input.signer === recordedSignerId && form.recorded?.(record))
     const day = isKept ? null : readDay(record, input)
     const signing = day && input.signer ? await loadSigning(record) : undefined
     const signers =
@@ -99,10 +110,14 @@ export function signedDocumentPart<R>(
   return {
     async widgets(record) {
       const signer = await buildDocumentSignerWidget(await loadSigning(record), form.recorded?.(record))
+      const {options} = signer
+      if (Array.isArray(options) && (await hasSeveralSigners(record)))
+        signer.options = (t) => [{value: printedSignersId, label: t('original.printedSigners')}, ...options]
       return {signer: signer.options ? {...signer, optional: false} : null}
     },
     async suggest(record) {
       if (form.recorded?.(record)) return {signer: recordedSignerId}
+      if (await hasSeveralSigners(record)) return {signer: printedSignersId}
       const signing = await loadSigning(record)
       return signing ? {signer: await proposeDocumentSigner(deps.db, addressOf(record), signing)} : {}
     },

@@ -14,6 +14,9 @@ export const estimateLetterWidth = (size: number): number => size * 10 * 0.55
 /** The height above which a row may split across pages. It is nearly the height of a landscape page. */
 const maxUnsplitRowHeight = cmToTwips(16)
 
+/** A blank column that the reader fills in is at least as wide as this word. */
+const roomToFillIn = 'x'.repeat(22)
+
 const lineHeightOf = (size: number): number => size * 10 * 1.6
 
 /** Returns a table cell's plain text. Elements such as `p` and `br` become line breaks. */
@@ -34,7 +37,10 @@ export function toWordTable(node: DocumentElement, width: number, blocksOf: Bloc
       return {head: part.tag === 'thead', cells, texts: cells.map((cell) => cellText(cell).trim())}
     }),
   )
-  const columns = (rows[0]?.cells ?? []).map((_, at) => rows.map(({texts}) => texts[at] ?? ''))
+  const columns = (rows[0]?.cells ?? []).map((heading, at) => [
+    ...rows.map(({texts}) => texts[at] ?? ''),
+    ...(hasClass(heading, 'fill-in') ? [roomToFillIn] : []),
+  ])
   const figures = columns.map((_, at) => rows.slice(1).some(({cells}) => hasClass(cells[at] ?? '', 'number')))
   const fitting = (width - columns.length * 2 * cellPadding) / calculateMinTableWidth(columns) / estimateLetterWidth(1)
   const usual = hasClass(node, 'schedule-sheet') ? fontSizes.dense : fontSizes.table

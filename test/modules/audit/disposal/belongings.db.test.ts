@@ -31,7 +31,12 @@ onceOf(test)(
     const namesakes = ['disclosure.evidence_id', 'result_exception.follow_up_id']
     t.deepEqual(
       staying.filter((column) => !namesakes.includes(column)),
-      ['audit_tie.engagement_id', 'control_row.finding_id', 'sampled_engagement.engagement_id'],
+      [
+        'audit_tie.engagement_id',
+        'control_row.finding_id',
+        'engagement_agency.engagement_id',
+        'sampled_engagement.engagement_id',
+      ],
     )
   },
 )
@@ -124,16 +129,19 @@ test('the example’s engagements can be destroyed singly and then all together,
   )
   t.deepEqual(
     going.filter((table) => last.get(table)?.length),
-    ['finding', 'source_reply', 'tort_case', 'tort_step'],
+    ['finding', 'follow_up', 'source_reply', 'tort_case', 'tort_step'],
     'of other bodies',
   )
   t.deepEqual(
     tablesWhere((row) => row.match(/\b\w{26}\b/g)?.some((id) => gone.has(id))),
-    ['agenda_offer', 'event'],
+    ['agenda_offer', 'event', 'follow_up_letter'],
   )
   const words = findings.flatMap(({title, conditionFound, cause}) => [title, conditionFound ?? title, cause ?? title])
+  // A signed annual report keeps the titles of its main findings.
+  const withoutMainFindings = (row: string) =>
+    findings.reduce((text, {title}) => text.replaceAll(`${title} ตามข้อตรวจพบที่`, ''), row)
   t.deepEqual(
-    tablesWhere((row) => words.some((each) => row.includes(each))),
+    tablesWhere((row) => words.some((each) => row.includes(each) && withoutMainFindings(row).includes(each))),
     ['agenda_offer'],
     'what a committee was told',
   )

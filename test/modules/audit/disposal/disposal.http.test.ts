@@ -64,6 +64,20 @@ test('destroying an audit removes all of its text, including manually deleted re
       title: word,
       reference: 'Z-1',
     })
+    // The deleted paper's file stays behind, because another paper shares it.
+    const shared = buildTextUpload(`${word}.txt`)
+    const kept = await postAndAssertAccepted(t, auditor, `${engagement}/papers`, {
+      ...workingPaperInput,
+      reference: 'Z-2',
+    })
+    for (const each of [paper, kept])
+      t.is((await auditor.client.upload(`${each}/evidence`, {}, {...shared, field: 'file'})).status, 303)
+    for (const [who, step] of [
+      [auditor, 'signature'],
+      [chief, 'review'],
+    ] as const)
+      await postAndAssertAccepted(t, who, `${kept}/${step}`, {version: String((await readPageJson(who, kept)).version)})
+    await postAndAssertAccepted(t, auditor, (await readPageJson(auditor, paper)).evidence[0].removal.action)
     await postAndAssertAccepted(t, auditor, `${paper}/removal`, {})
     const bytes = workbookWithLayouts({
       headings: ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน'],

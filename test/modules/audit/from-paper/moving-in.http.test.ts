@@ -9,6 +9,7 @@ import {
   setUpAuditUnitWithDraftPlan,
   submitWithScan,
 } from '../../../support/modules/audit/audit-paper.ts'
+import {replyRow} from '../../../support/modules/audit/follow-up-round.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {
@@ -106,7 +107,8 @@ test('an auditee’s response and progress letters are recorded with their dates
   const row = () => deps.db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
   const path = `/audit/findings/${(await row()).id}`
   const answer = {doneOn: '1/7/2569', signer: 'คลังจังหวัด', stance: 'disagree', reasons: 'มีครบ'}
-  const progress = {doneOn: '1/8/2569', signer: 'คลังจังหวัด', percent: '100', words: 'ครบแล้ว'}
+  const reported = replyRow((await row()).id, {percent: '100', words: 'ครบแล้ว'})
+  const progress = {doneOn: '1/8/2569', signer: 'คลังจังหวัด', ...reported}
   t.regex(await refused(`${path}/progress-letter`, progress), /คำชี้แจงของหน่วยรับตรวจก่อน/)
   t.regex(await refused(`${path}/answer-letter`, {...answer, doneOn: '1/6/2569'}), /ต้องเป็นวันเดียวกับหรือหลัง/)
   await record(`${path}/answer-letter`, {...answer, paperNumber: 'ยส 0003/417'})

@@ -46,6 +46,7 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
     `${engagement}/distribution/:paper/:entry/mistake`,
     `${engagement}/correction`,
     `${engagement}/report/draft-letter/correction`,
+    `${engagement}/agencies/:agency/notice-correction`,
   ],
   document_request: [
     `${engagement}/requests/:request/files/removal`,
@@ -59,6 +60,7 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
     `${engagement}/cancellation`,
     '/signatures/:id/correction',
   ],
+  engagement_agency: [`${engagement}/agencies`, `${engagement}/agencies/:agency/withdrawal`],
   engagement_member: [`${engagement}/team/members/:member/correction`, `${engagement}/team/members/:member/mistake`],
   engagement_objective: [
     `${engagement}/objectives/:objective/edit`,
@@ -93,6 +95,12 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
   ],
   finding_response: ['/audits/findings/:id/response', `${finding}/reply`, '/signatures/:id/withdrawal'],
   finding_receipt: [`${finding}/receipts/:receipt`, `${finding}/receipts/:receipt/withdrawal`],
+  follow_up_round: ['/audit/findings/rounds/:id/edit', '/audit/findings/rounds/:id/discard'],
+  follow_up_letter: [
+    '/audit/findings/rounds/:id/letters/:letter/correction',
+    '/audit/findings/rounds/:id/letters/:letter/discard',
+    '/audit/findings/rounds/:id/letters/:letter/withdrawal',
+  ],
   // An agency corrects a progress report by sending a new report, which replaces it.
   follow_up: [
     `${finding}/follow-ups/:step/mistake`,
@@ -167,7 +175,7 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
   tort_case: [`${finding}/tort/handover`, `${finding}/tort/withdrawal`],
   tort_step: [`${finding}/tort/steps/:step`, `${finding}/tort/withdrawal`],
   universe_import: ['/audit/universe/imports/:import/removal', '/audit/universe/:id/removal'],
-  work_hours: [`${engagement}/hours/:hours/removal`],
+  work_hours: [`${engagement}/hours/:hours/removal`, `${engagement}/hours/team`],
   working_paper: [
     `${engagement}/papers/:paperId/edit`,
     `${engagement}/papers/:paperId/removal`,

@@ -14,6 +14,7 @@ import {
 import type {SignerTestCase} from '../../services/signer-table.ts'
 import {prefilledValues} from '../personnel/official-form.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from './audit-plans.ts'
+import {replyRow} from './follow-up-round.ts'
 
 const fields = {doneOn: today}
 const answer = {...fields, stance: 'disagree', reasons: 'มีครบ'}
@@ -118,7 +119,8 @@ export const auditSignerCases: SignerTestCase[] = [
       const {auditor: typist, treasurer: signer} = office
       const finding = `/audit/findings/${await importUnansweredFinding(t, office)}`
       await submitAcceptedWithScan(t, typist, `${finding}/answer-letter`, {...answer, signer: signer.name})
-      return {typist, signer, path: `${finding}/progress-letter`, fields: {...fields, percent: '50', words: 'กำลังแก้ไข'}}
+      const row = replyRow(idFromPath(finding), {percent: '50', words: 'กำลังแก้ไข'})
+      return {typist, signer, path: `${finding}/progress-letter`, fields: {...fields, ...row}}
     },
   },
 ]

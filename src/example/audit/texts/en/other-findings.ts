@@ -11,4 +11,6 @@ export const otherFindings = {
   },
   letterFileName: 'Audit results letter.txt',
   reply: 'Reported that a fact-finding committee has been appointed',
+  roundReply:
+    'The work is still under way. We have assigned an officer to it, and expect to finish in the next quarter.',
 }

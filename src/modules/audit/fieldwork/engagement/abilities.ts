@@ -58,7 +58,7 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
   if (has(...auditeeRoles)) {
     const agency = {agencyId: {$in: units(...auditeeRoles)}}
     const issued = {...agency, issuedOn: {$ne: null}}
-    allow('read', 'AuditNotice', {...agency, notifiedOn: {$ne: null}})
+    allow('read', 'AuditNotice', agency)
     allow(['read', 'deliver'], 'DocumentRequest', agency)
     allow(['read', 'answer'], 'Finding', issued)
     if (has(...agencyHeadRoles))

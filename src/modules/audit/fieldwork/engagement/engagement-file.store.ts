@@ -12,7 +12,7 @@ import type {AuditProcedureTable, SignOffTable, WorkingPaperTable} from './table
 
 export type EngagementWorkingPaper = Pick<
   WorkingPaperTable,
-  'id' | 'reference' | 'title' | 'state' | 'procedureId' | 'preparerId' | 'reviewerId' | 'version'
+  'id' | 'reference' | 'title' | 'state' | 'procedureId' | 'preparerId' | 'reviewerId' | 'version' | 'agencyResults'
 > & {openNotes: number}
 
 /** Lists an engagement's working papers in order of reference, each with its number of open review notes. */
@@ -22,7 +22,17 @@ export async function selectEngagementWorkingPapers(
 ): Promise<EngagementWorkingPaper[]> {
   const rows = await db
     .selectFrom('workingPaper')
-    .select(['id', 'reference', 'title', 'state', 'procedureId', 'preparerId', 'reviewerId', 'version'])
+    .select([
+      'id',
+      'reference',
+      'title',
+      'state',
+      'procedureId',
+      'preparerId',
+      'reviewerId',
+      'version',
+      'agencyResults',
+    ])
     .select((select) =>
       select
         .selectFrom('reviewNote')
@@ -94,7 +104,8 @@ export type EngagementDetailRow = {
    * ending a peer review, or status of an approval request.
    */
   more: string | null
-  /** The id of the official or account concerned. For a report, the id of its approval request. */
+  /** The id of the official or account concerned. For a report, that of its approval request, and for a document
+   * request, that of its agency. */
   who: string | null
   whoName: string | null
   fromDay: string | null
@@ -219,6 +230,7 @@ const unionBranches: {kind: EngagementDetailKind; from: string; columns: Partial
     columns: {
       words: 'it.what',
       more: 'it.withdrawn_reason',
+      who: 'it.agency_id',
       from_day: 'it.due_on',
       to_day: 'it.delivered_on',
       version: 'it.version',
@@ -237,7 +249,12 @@ const unionBranches: {kind: EngagementDetailKind; from: string; columns: Partial
   {
     kind: 'hours',
     from: withOfficial('work_hours'),
-    columns: {...officialColumns, words: 'it.what', from_day: 'it.worked_on', amount: 'it.minutes'},
+    columns: {
+      ...officialColumns,
+      words: 'case when it.is_spread is null then it.what end',
+      from_day: 'it.worked_on',
+      amount: 'it.minutes',
+    },
   },
   {
     kind: 'report',

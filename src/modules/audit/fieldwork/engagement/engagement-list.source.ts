@@ -1,10 +1,12 @@
 // The engagements that a list covers, and the columns by which they can be sorted and counted.
+
 import {can, canSome, type Reader} from '#core'
 import {notFound} from '#lib'
 import type {ListSource} from '#services/lists'
 import type {PageViewerContext} from '#web'
 import {auditUnitIds, loadAgenciesOfYear} from '../../agencies.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
+import {loadRoundAgencyIds} from '../agency/engagement-agency.store.ts'
 import {engagementBadge, formatEngagementNumber} from './engagement.page.ts'
 import {
   type EngagementFilter,
@@ -43,6 +45,7 @@ export async function buildEngagementListSource(
   filter: EngagementFilter,
 ): Promise<ListSource<Row>> {
   const agencies = await loadAgenciesOfYear(db, filter.year)
+  const rounds = await loadRoundAgencyIds(db)
   return {
     columns: [
       {name: 'title', label: t('engagement.one'), value: (row) => row.title, sortOnly: true},
@@ -57,8 +60,12 @@ export async function buildEngagementListSource(
       {
         name: 'agency',
         label: t('followUp.column.agency'),
-        value: (row) => row.agencyId,
-        valueLabel: (id) => agencies.get(id)?.name ?? t('layout.none'),
+        value: (row) => rounds.get(row.id)?.join() ?? row.agencyId,
+        valueLabel: (ids) =>
+          ids
+            .split(',')
+            .map((id) => agencies.get(id)?.name ?? t('layout.none'))
+            .join(', '),
       },
       {name: 'kind', label: t('audit.planForm.item.kind'), value: (row) => t(`audit.kind.${row.kind}`)},
       {

@@ -17,7 +17,10 @@ import {
 import {createObjectCache} from '#lib'
 import {maxUnfinishedWorkItems} from '#web'
 import {agencyColumns, withAgencyName} from '../../agency.store.ts'
+import {listPlanItemAgencyIds} from '../../planning/plan/annual-audit-plan.ts'
 import type {PlanItemTable} from '../../tables.ts'
+import {loadBriefAgencyFormatter} from '../agency/engagement-agency.store.ts'
+import {formatAgenciesBriefly} from '../agency/engagement-agency.ts'
 import {assuranceEngagementStates} from './engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
@@ -268,7 +271,8 @@ export async function listEarlierOpenEngagements(db: Reader, ability: Ability, f
     .orderBy('engagement.number')
     .limit(maxUnfinishedWorkItems)
     .execute()
-  return rows.map(withAgencyName)
+  const briefly = await loadBriefAgencyFormatter(db)
+  return rows.map(withAgencyName).map((row) => ({...row, agencyName: briefly(row.id, row.agencyName)}))
 }
 
 const latestFirst = (years: number[]) => years.sort((a, b) => b - a)
@@ -286,11 +290,14 @@ export async function listEngagementFiscalYears(
 /** Parses the fiscal years that have engagements from a row of `listEngagements`, latest first. */
 export const parseEngagementYears = ({years}: PageSummaryColumns): number[] => latestFirst(years.split(',').map(Number))
 
-type PlannedItem = Pick<PlanItemTable, 'lineageId' | 'agencyId' | 'what' | 'kind' | 'months' | 'personDays'>
+type PlannedItem = Pick<
+  PlanItemTable,
+  'lineageId' | 'agencyId' | 'otherAgencyIds' | 'what' | 'kind' | 'months' | 'personDays'
+>
 type JoinedAgency = {unitName: string; unitKind: string; agencyClosedOn: string | null; aboveName: string | null}
 
 const unopened = `select plan_item.lineage_id as lineageId, plan_item.what, plan_item.kind, plan_item.months,
-  plan_item.person_days as personDays, plan_item.agency_id as agencyId, agency.name as unitName, agency.kind as unitKind,
+  plan_item.person_days as personDays, plan_item.agency_id as agencyId, plan_item.other_agency_ids as otherAgencyIds, agency.name as unitName, agency.kind as unitKind,
   agency.closed_on as agencyClosedOn, above.name as aboveName
   from ${unopenedFrom} join unit as agency on agency.id = plan_item.agency_id
   left join unit as above on above.id = agency.parent_id
@@ -298,6 +305,9 @@ const unopened = `select plan_item.lineage_id as lineageId, plan_item.what, plan
 
 /** Items of a year's plan in force for which no engagement has been opened, in the order of the plan. */
 export const listUnopenedPlanItems = async (db: Reader, unitId: string, fiscalYear: number) =>
-  (await rawQuery<PlannedItem & JoinedAgency>(db, unopened, [unitId, fiscalYear])).map(withAgencyName)
+  (await rawQuery<PlannedItem & JoinedAgency>(db, unopened, [unitId, fiscalYear])).map(withAgencyName).map((item) => ({
+    ...item,
+    agencyName: formatAgenciesBriefly(item.agencyName, listPlanItemAgencyIds(item).length - 1),
+  }))
 
 export type UnopenedPlanItem = Awaited<ReturnType<typeof listUnopenedPlanItems>>[number]

@@ -6,8 +6,8 @@ import {documentCell, headingBlock, numericCell} from '#services/approvals'
 import {type DocumentBlock, toBlockViews} from '#services/documents'
 import {loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
-import {withAgencyNameAsOf} from '../../agency.store.ts'
 import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
+import {withAgencyNamesAsOf} from '../agency/engagement-agency.store.ts'
 import {buildMatrixPrintBlocks} from '../matrix/matrix.paper.ts'
 import {matrixPath} from '../matrix/matrix.ts'
 import {formatSignatureDate} from '../paper/paper-signature.page.ts'
@@ -142,7 +142,7 @@ async function withNamesAtApproval(deps: Deps, {engagement, file}: EngagementWit
   const names = day && ids.length > 0 ? await loadAuditorNames(deps.db, ids, day) : null
   const member = file.small.member.map((each) => ({...each, whoName: names?.get(each.who ?? '') ?? each.whoName}))
   return {
-    engagement: await withAgencyNameAsOf(deps.db, engagement, day),
+    engagement: await withAgencyNamesAsOf(deps.db, engagement, day),
     file: {...file, small: {...file.small, member}},
     office: [...new Set([unit, office])].filter(Boolean).join(' '),
   }

@@ -4,7 +4,9 @@ import {type Day, fiscalYearOf} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
 import {listOpenAuditUnits} from '../../planning/auditor/auditor.store.ts'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
+import {listPlanItemAgencyIds} from '../../planning/plan/annual-audit-plan.ts'
 import {isAuditDropped} from '../../planning/plan/carry-over.store.ts'
+import {engagementAgencies} from '../agency/engagement-agency.store.ts'
 import {requireTeamMember} from '../team/team.ts'
 import type {ConsultingAgreementInput, EngagementPlanInput, SpecialEngagement} from './engagement.fields.ts'
 import {
@@ -48,12 +50,20 @@ export async function lockEngagementForTeam(
   return row
 }
 
-async function createEngagement(tx: Tx, opened: Omit<NewRow<'engagement'>, 'number' | 'state'>): Promise<string> {
+async function createEngagement(
+  tx: Tx,
+  opened: Omit<NewRow<'engagement'>, 'number' | 'state'>,
+  otherAgencyIds: readonly string[] = [],
+): Promise<string> {
   const {unitId, fiscalYear, specialReason: reason} = opened
   const number = await nextEngagementNumber(tx.db, unitId, fiscalYear)
   const row = {...opened, number, state: 'planned'} as const
   const id = await engagements.add(tx, 'lead', row, 'opened', reason ? {reason} : {})
   await recordEngagementStep(tx, id, 'planned', tx.today, null)
+  const audited = {engagementId: id, isAudited: 1}
+  await engagementAgencies.insert(tx, {...audited, agencyId: opened.agencyId, position: 0}, id)
+  for (const [at, agencyId] of otherAgencyIds.entries())
+    await engagementAgencies.add(tx, {...audited, agencyId, position: at + 1}, 'agency-added', {unitId})
   return id
 }
 
@@ -85,7 +95,11 @@ export async function openPlannedEngagement(tx: Tx, lineageId: string): Promise<
   const {unitId, provinceId, fiscalYear} = plan
   const {what: title, kind, agencyId, personDays, objective} = item
   const planned = {title, agencyId, kind, personDays, fiscalYear, unitId, provinceId}
-  const engagementId = await createEngagement(tx, {...planned, planId: plan.id, planItemId: lineageId})
+  const engagementId = await createEngagement(
+    tx,
+    {...planned, planId: plan.id, planItemId: lineageId},
+    listPlanItemAgencyIds(item).slice(1),
+  )
   await engagementObjectives.insert(tx, {engagementId, position: 1, objective})
   return engagementId
 }

@@ -1,9 +1,11 @@
 // The API operations that list and read engagements.
+
 import {z} from 'zod'
 import {orNotFound} from '#lib'
 import {type ApiRequest, input, listOperation, output, readOperation} from '#services/api'
 import {loadAgenciesOfYear} from '../../agencies.ts'
 import {auditKinds} from '../../audit-kind.ts'
+import {listAuditedAgencies} from '../agency/engagement-agency.store.ts'
 import {findEngagementIncludingDestroyed, listEngagementObjectives} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
 import {buildEngagementListSource, resolveEngagementList} from './engagement-list.source.ts'
@@ -71,6 +73,15 @@ const engagement = head
     scope: part('The scope'),
     criteria: part('The criteria'),
     conclusion: part('The overall conclusion'),
+    agencies: z
+      .array(
+        z.object({
+          agencyId: output.id,
+          agency: z.string().describe('Its name.'),
+          notifiedOn: date.nullable().describe('The date of its notice.'),
+        }),
+      )
+      .describe('All audited agencies. `agency` is the first of them.'),
     objectives: z
       .array(z.object({objective: text.describe('What is to be established.'), conclusion: part('Its conclusion')}))
       .describe('Its objectives, in order.'),
@@ -95,6 +106,11 @@ async function readEngagement({deps: {db}, ability, param}: ApiRequest): Promise
   return {
     ...presentHead(row, row.agencyName),
     ...{personDays, scope, criteria, conclusion},
+    agencies: (await listAuditedAgencies(db, row.id)).map((it) => ({
+      agencyId: it.agencyId,
+      agency: it.agencyName,
+      notifiedOn: it.notifiedOn,
+    })),
     objectives: objectives.map(({objective, conclusion}) => ({objective, conclusion})),
     ...{notifiedOn, programmeApprovedOn, startedOn, fieldworkEndedOn, draftIssuedOn},
     ...{reportSubmittedOn, reportDecidedOn, closedOn, cancelledOn, destroyedOn},

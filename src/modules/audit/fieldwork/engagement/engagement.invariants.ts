@@ -36,6 +36,9 @@ const stepByPaper: Record<string, StepColumn> = {
   'follow-up-report': 'reportDecidedOn',
 }
 
+/** A further agency's notice or draft findings can be sent before those of the first agency. */
+const stepByFurtherPaper: typeof stepByPaper = {'draft-report': 'fieldworkEndedOn', report: 'reportDecidedOn'}
+
 const checkNotAhead = (day: Day | null | undefined, today: Day, field: string[], key = ''): Violation[] =>
   day && day > today ? [{field, key, message: {key: 'audit.problem.notYet'}}] : []
 
@@ -83,8 +86,7 @@ function check(dates: EngagementDates, today: Day): Violation[] {
       ? [{field: 'responseDueOn', message: {key: 'engagement.problem.dueBeforeIssue'}}]
       : []),
     ...letters.flatMap(({id = '', paper, sentOn, letterId}) => {
-      // Another agency's draft findings can be sent before those of the audited agency.
-      const name = paper === 'draft-report' && letterId ? 'fieldworkEndedOn' : stepByPaper[paper]
+      const name = (letterId ? stepByFurtherPaper : stepByPaper)[paper]
       const sent = {id, day: sentOn, label: 'distribution.sentOn', fields: ['sentOn', 'onDay']}
       return [...checkNotAhead(sentOn, today, sent.fields, id), ...(name ? listStepsOutOfOrder(step(name), sent) : [])]
     }),

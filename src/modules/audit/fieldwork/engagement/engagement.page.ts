@@ -6,10 +6,16 @@ import {callout, confirmButton, fact, type PageViewerContextWithActor, type Pane
 import type {ApprovalRequestSummary} from '../../paper-refs.ts'
 import {newSlotPath} from '../../planning/schedule/slot.ts'
 import {enclosingSpan, formatDateSpan} from '../../planning/schedule/working-time.ts'
+import {
+  canOpenAgenciesForm,
+  engagementAgenciesPath,
+  isAgencyAudited,
+  isAuditRound,
+} from '../agency/engagement-agency.ts'
 import {suggestNextEngagementStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {engagementCorrectionMenu} from './correction.ts'
-import type {EngagementRow} from './engagement.store.ts'
+import {type EngagementRow, formatEngagementAgencies} from './engagement.store.ts'
 import {
   engagementPath,
   engagementStateSequence,
@@ -96,11 +102,19 @@ export function engagementPage(read: EngagementPageData, reader: PageViewerConte
   const may = (action: Action<'Engagement'>) =>
     !isEngagementClosedOrCancelled(engagement) && can(ability, action, 'Engagement', engagement)
   const works = may('work')
+  const audited = file.agencies.filter(isAgencyAudited)
+  const isRound = isAuditRound(file.agencies)
   const prints = [
     ...(nextEngagementState(engagement) === 'notified'
-      ? [{label: t('engagement.print.noticeDraft'), href: `${path}/notice/print`, icon: 'printer'}]
+      ? [
+          {
+            label: t('engagement.print.noticeDraft'),
+            href: `${path}/notice/print${isRound ? '?all' : ''}`,
+            icon: 'printer',
+          },
+        ]
       : []),
-    ...(engagement.noticeLetter === null
+    ...(engagement.noticeLetter === null || isRound
       ? []
       : [{label: t('engagement.print.notice'), href: `${path}/notice/print`, icon: 'printer'}]),
     {label: t('engagement.print.plan'), href: `${path}/plan/print`, icon: 'printer'},
@@ -118,9 +132,11 @@ export function engagementPage(read: EngagementPageData, reader: PageViewerConte
       {label: formatEngagementNumber(engagement, t), href: null},
     ],
     badge: engagementBadge(engagement, t),
-    lead: [formatEngagementNumber(engagement, t), t(`audit.kind.${engagement.kind}`), engagement.agencyName].join(
-      ' · ',
-    ),
+    lead: [
+      formatEngagementNumber(engagement, t),
+      t(`audit.kind.${engagement.kind}`),
+      formatEngagementAgencies(engagement),
+    ].join(' · '),
     notices,
     warnings: notices.filter(({tone}) => tone !== 'info'),
     // Where the engagement came from is background, and follows its content.
@@ -153,6 +169,9 @@ export function engagementPage(read: EngagementPageData, reader: PageViewerConte
     menu: [
       ...prints,
       {label: t('auditReferral.many'), href: `${path}/referrals`, icon: 'flag'},
+      ...(may('lead') && canOpenAgenciesForm(engagement, audited)
+        ? [{label: t('engagementAgency.change'), href: engagementAgenciesPath(engagement.id), icon: 'pencil'}]
+        : []),
       ...(may('lead') ? fromPaperMenu(file, t) : []),
       ...(can(ability, 'lead', 'Engagement', engagement) ? engagementCorrectionMenu(engagement, t) : []),
       ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
@@ -280,7 +299,13 @@ const buildAdvicePanel = (engagement: EngagementRow, path: string, works: boolea
   reply: works ? `${path}/answer` : null,
 })
 
-function buildFactRows({engagement, file: {small}, openResponseDueOn}: EngagementPageData, lang: Lang, t: Translate) {
+function buildFactRows(
+  {engagement, file: {small, agencies}, openResponseDueOn}: EngagementPageData,
+  lang: Lang,
+  t: Translate,
+) {
+  // A round has a table of each agency's letters.
+  const ifSingle = <Fact>(...facts: Fact[]) => (isAuditRound(agencies) ? [] : facts)
   const {responseDueOn: statedOn} = engagement
   const responseDueOn = openResponseDueOn ?? statedOn
   const stated = statedOn && statedOn !== responseDueOn ? t('engagement.fact.letterDueOn', {day: statedOn}) : null
@@ -291,18 +316,20 @@ function buildFactRows({engagement, file: {small}, openResponseDueOn}: Engagemen
     enclosingSpan(small.slot.flatMap(({fromDay, toDay}) => (fromDay && toDay ? {fromDay, toDay} : [])))
   const hours = small.hours.reduce((sum, {amount}) => sum + (amount ?? 0), 0) / 60
   return [
-    fact(t('engagement.fact.agency'), engagement.agencyName),
+    ...ifSingle(fact(t('engagement.fact.agency'), engagement.agencyName)),
     fact(t('engagement.fact.auditDates'), span && formatDateSpan(span, lang)),
     fact(t('engagement.fact.personDays'), t('engagement.fact.days', {count: engagement.personDays}), {
       note: hours > 0 ? t('engagement.fact.hoursUsed', {hours}) : null,
     }),
     ...dayFact('specialDueOn', engagement.specialDueOn),
-    ...dayFact('notifiedOn', engagement.notifiedOn, engagement.noticeLetter),
+    ...ifSingle(...dayFact('notifiedOn', engagement.notifiedOn, engagement.noticeLetter)),
     ...dayFact('programmeApprovedOn', engagement.programmeApprovedOn),
     ...dayFact('startedOn', engagement.startedOn),
     ...dayFact('fieldworkEndedOn', engagement.fieldworkEndedOn),
-    ...dayFact('draftIssuedOn', engagement.draftIssuedOn),
-    ...dayFact('responseDueOn', responseDueOn, stated),
+    ...ifSingle(
+      ...dayFact('draftIssuedOn', engagement.draftIssuedOn),
+      ...dayFact('responseDueOn', responseDueOn, stated),
+    ),
     ...dayFact('reportSubmittedOn', engagement.reportSubmittedOn),
     ...dayFact('reportDecidedOn', engagement.reportDecidedOn),
     ...dayFact('closedOn', engagement.closedOn),

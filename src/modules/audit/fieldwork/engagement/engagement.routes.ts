@@ -21,7 +21,11 @@ import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
 import {findOpenResponseDueDate} from '../../follow-up/finding/step/step.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {visibleAuditors} from '../../planning/auditor/auditor.store.ts'
+import {listPlanItemAgencyIds} from '../../planning/plan/annual-audit-plan.ts'
 import {findPathToMakeRoom} from '../../planning/schedule/proposal/proposal.offers.ts'
+import {loadAgenciesCard, loadVisitWarnings} from '../agency/engagement-agency.page.ts'
+import {loadBriefAgencyFormatter} from '../agency/engagement-agency.store.ts'
+import {formatAgenciesBriefly} from '../agency/engagement-agency.ts'
 import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {
   addObjective,
@@ -49,7 +53,6 @@ import {
 import {engagementFilters, engagementsPage, engagementsPageSize} from './engagements.page.ts'
 import {lastAuditPanels, suggestScopeFromLastAudit} from './last-audit.panel.ts'
 import {listEngagementApprovalRequests, readEngagementWithRelatedRecords} from './read-engagement.ts'
-import {isRescheduleLetterDue, rescheduleLetterPath} from './reschedule-letter.paper.ts'
 import {listUnfinishedEarlierAudits} from './still-open.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
 
@@ -77,9 +80,16 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     rows: list.rows ?? rows,
     carried: showsYearWork ? await listCarriedOverEngagements(db, ability, filter) : [],
     agencies,
+    formatAgencies: await loadBriefAgencyFormatter(db),
     years: first ? parseEngagementYears(first) : await listEngagementFiscalYears(db, ability, unitIds),
     outside: !unit,
-    unopened: unopened.map((item) => ({...item, agencyName: agencies.get(item.agencyId)?.name ?? item.agencyName})),
+    unopened: unopened.map((item) => ({
+      ...item,
+      agencyName: formatAgenciesBriefly(
+        agencies.get(item.agencyId)?.name ?? '',
+        listPlanItemAgencyIds(item).length - 1,
+      ),
+    })),
     leads: unit !== undefined && can(ability, 'lead', 'Engagement', unit),
     auditors: unit && filter.officialId !== undefined ? await visibleAuditors(db, ability) : [],
     ownId: actor.officialId,
@@ -270,13 +280,10 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
     history,
   }
   const page = engagementPage(data, reader)
-  const items = [{text: reader.t('engagement.form.newDays.title'), href: rescheduleLetterPath(id)}]
-  const isDue =
-    can(caller.ability, 'lead', 'Engagement', engagement) &&
-    (await isRescheduleLetterDue(deps.db, engagement, deps.clock.today()))
-  const moved = isDue ? [{tone: 'attention', title: reader.t('engagement.newDays.due'), text: null, items}] : []
+  const moved = await loadVisitWarnings(deps.db, engagement, reader)
   show(ctx, deps, 'audit/engagement/show', {
     ...page,
+    agencies: await loadAgenciesCard(deps.db, engagement, reader),
     notices: [...page.notices, ...moved],
     warnings: [...page.warnings, ...moved],
   })

@@ -9,6 +9,7 @@ import {
   withEvents,
 } from '#core'
 import {engagementAgencyColumns, withAgencyName} from '../../agency.store.ts'
+import {formatAgenciesBriefly} from '../agency/engagement-agency.ts'
 import {engagementPath, stepDateColumns} from './engagement.ts'
 import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'
 
@@ -20,7 +21,7 @@ export const engagements = entity('engagement', {
     label: 'audit.record.engagement',
     table: 'engagement',
     href: engagementPath,
-    routine: ['audit.hours.recorded'],
+    routine: ['audit.hours.recorded', 'audit.hours.replaced'],
   },
   as: {kind: 'auditKind', state: 'engagementState', specialLetter: 'letter', noticeLetter: 'letter'},
   // Left out of the audit trail's changes: dates and reasons, which the event itself records, the link to the plan, and
@@ -57,7 +58,15 @@ export const engagementObjectives = withEvents('engagementObjective', {
   unlogged: ['position'],
 })
 
-export type EngagementRow = EngagementTable & {agencyName: string; agencyClosedOn: string | null}
+/** `agencyName` is that of the first audited agency, and `agencyCount` the number of all. */
+export type EngagementRow = EngagementTable & {
+  agencyName: string
+  agencyClosedOn: string | null
+  agencyCount?: number | null
+}
+
+export const formatEngagementAgencies = ({agencyName, agencyCount}: EngagementRow): string =>
+  formatAgenciesBriefly(agencyName, Number(agencyCount ?? 1) - 1)
 
 const withAgencies = (db: Reader) =>
   db
@@ -66,6 +75,14 @@ const withAgencies = (db: Reader) =>
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('engagement')
     .select(engagementAgencyColumns)
+    .select(({selectFrom}) =>
+      selectFrom('engagementAgency')
+        .select(({fn}) => fn.countAll<number>().as('count'))
+        .whereRef('engagementId', '=', 'engagement.id')
+        .where('isAudited', '=', 1)
+        .where('withdrawnOn', 'is', null)
+        .as('agencyCount'),
+    )
 
 /**
  * Selects an engagement with `planYear`: the latest fiscal year whose approved plan includes the engagement, or null if

@@ -1,8 +1,7 @@
 import {type Ability, canSome, type Translate} from '#core'
 import {createObjectCache, idPattern, readJson} from '#lib'
 import {type Day, fiscalYearOf, formatDay, fullName} from '#thai'
-import type {PageViewerContext} from '#web'
-import {buildPager, confirmButton, withQuery} from '#web'
+import {buildPager, confirmButton, type PageViewerContext, withQuery} from '#web'
 import {choiceFilter, idFilter, readFilters, yearFilter} from '#web/fields'
 import type {Agency} from '../../agencies.ts'
 import {auditKinds} from '../../audit-kind.ts'
@@ -62,6 +61,7 @@ type EngagementsPageData = FilterContext & {
   rows: ListedEngagement[]
   carried: (ListedEngagement & {carriedFrom: number})[]
   agencies: ReadonlyMap<string, Agency>
+  formatAgencies(engagementId: string, firstName: string): string
   years: number[]
   /** True if the user is a peer reviewer from outside the audit unit. */
   outside: boolean
@@ -139,7 +139,7 @@ export function engagementsPage(read: EngagementsPageData, reader: PageViewerCon
 
 function buildRows(
   rows: (ListedEngagement & {carriedFrom?: number})[],
-  {agencies}: EngagementsPageData,
+  {agencies, formatAgencies}: EngagementsPageData,
   {lang, t}: PageViewerContext,
 ) {
   const {badges, kinds, steps} = rowLabels(t)
@@ -150,7 +150,7 @@ function buildRows(
     numbered: formatEngagementNumber(row, t),
     carried: row.carriedFrom ? t('carryOver.from', {year: row.carriedFrom}) : null,
     kind: kinds[row.kind],
-    agency: agencies.get(row.agencyId)?.name ?? '',
+    agency: formatAgencies(row.id, agencies.get(row.agencyId)?.name ?? ''),
     badge: badges[row.state],
     since: row.step === null ? null : `${steps[row.step]} ${formatDay(row.steppedOn, lang, 'short')}`,
   }))

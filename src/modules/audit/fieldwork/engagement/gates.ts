@@ -1,11 +1,13 @@
 // The preconditions (gates) for each change of an engagement's status. They are pure functions, so the page, the action
 // and the tests always agree.
+
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {awaitsAuditorReply} from '../../follow-up/finding/answer/answer.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
 import {awaitsAgencyResponse} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {reliesOnRetractedFinding} from '../matrix/matrix.ts'
+import {countMissingAgencyResults} from '../paper/agency-results.ts'
 import {listOpenProcedures} from '../programme/procedure.ts'
 import {isMatrixApproved, isProgrammeApproved} from '../programme/programme.ts'
 import {isReportedOnPaper} from './at-report.ts'
@@ -57,6 +59,7 @@ const gates: Partial<Record<EngagementState, Gate>> = {
       ...blockIfAny(listOpenProcedures(file).length, file, 'proceduresOpen', '/programme'),
       ...blockIfAny(file.papers.filter(({state}) => state === 'draft').length, file, 'papersUnsigned', '/papers'),
       ...blockIfAny(file.papers.filter(({state}) => state === 'prepared').length, file, 'papersUnreviewed', '/papers'),
+      ...blockIfAny(countMissingAgencyResults(file), file, 'resultsMissing', '/grid'),
       ...blockIfAny(notes, file, 'notesOpen', '/papers'),
       ...blockUnless(hasAuditMeetingOfKind(file, 'opening'), file, 'noOpeningMeeting', '/meetings'),
     ]

@@ -1,7 +1,7 @@
 // The letter that notifies an agency of an audit.
 
 import {type Deps, type Reader, translator} from '#core'
-import type {Message} from '#lib'
+import {type Message, orNotFound} from '#lib'
 import {headingBlock, loadLetterhead, textBlock} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
@@ -12,11 +12,16 @@ import {
 } from '#services/documents'
 import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
 import {type Day, formatDay} from '#thai'
+import {withQuery} from '#web'
 import {loadAuditLetterSigning} from '../../letter-signing.ts'
 import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts'
+import {type DateSpan, enclosingSpan} from '../../planning/schedule/working-time.ts'
+import {findEngagementAgency} from '../agency/engagement-agency.store.ts'
+import {type EngagementAgency, findVisitSpan, isAgencyAudited} from '../agency/engagement-agency.ts'
+import {listAgenciesWithVisits} from '../agency/visit-dates.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from './authorship.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
-import {engagementPath, formatAuditWorkPhrase} from './engagement.ts'
+import {engagementPath, formatAuditWorkPhrase, isEngagementClosedOrCancelled} from './engagement.ts'
 import {
   type EngagementWithRelatedRecords,
   listAuditorsNamedInNotice,
@@ -29,12 +34,39 @@ const t = translator('th')
 
 type Names = Awaited<ReturnType<typeof loadOfficeNames>>
 
-/** Formats the audit period for letters, in Thai. */
-export async function formatAuditPeriod(db: Reader, engagement: EngagementTable, today: Day): Promise<string | null> {
-  const slots = await listSlotsTrimmedAtDeparture(db, engagement, today)
-  const days = slots.flatMap(({fromDay, toDay}) => [fromDay, toDay]).sort()
-  return days[0] ? `ระหว่างวันที่ ${formatDay(days[0], 'th', 'long')} ถึงวันที่ ${formatDay(days.at(-1)!, 'th', 'long')}` : null
+/** Formats the audit period for letters, in Thai: the dates of the agency's visit, or else those of the whole team. */
+export async function formatAuditPeriod(
+  db: Reader,
+  engagement: EngagementTable,
+  today: Day,
+  visit: DateSpan | null = null,
+): Promise<string | null> {
+  const span = visit ?? enclosingSpan(await listSlotsTrimmedAtDeparture(db, engagement, today))
+  if (!span) return null
+  const from = formatDay(span.fromDay, 'th', 'long')
+  return visit?.toDay === span.fromDay
+    ? `ในวันที่ ${from}`
+    : `ระหว่างวันที่ ${from} ถึงวันที่ ${formatDay(span.toDay, 'th', 'long')}`
 }
+
+/** Loads the agency under whose row's ID a notice is archived, with its engagement. */
+export async function findNoticeAddressee(db: Reader, id: string, today: Day) {
+  const stored = await findEngagementAgency(db, id)
+  const engagement = stored?.isAudited ? await engagementById(db, stored.engagementId) : undefined
+  if (!stored || !engagement) return undefined
+  const agency = (await listAgenciesWithVisits(db, engagement, today)).find((each) => each.id === id) ?? stored
+  return {engagement, agency, letter: {...engagement, agencyId: agency.agencyId}}
+}
+
+/** Whether an agency's notice can still be sent. That of a further agency can be until the fieldwork ends. */
+export const isNoticeUnsent = (engagement: EngagementTable, agency: EngagementAgency): boolean =>
+  isAgencyAudited(agency) &&
+  !agency.notifiedOn &&
+  (engagement.state === 'planned' ||
+    (!isEngagementClosedOrCancelled(engagement) && !engagement.fieldworkEndedOn && agency.id !== engagement.id))
+
+export const noticePrintPath = ({id, engagementId}: Pick<EngagementAgency, 'id' | 'engagementId'>): string =>
+  withQuery(`${engagementPath(engagementId)}/notice/print`, {about: id === engagementId ? null : id})
 
 const defaultWording = `
   ด้วย{หน่วยตรวจสอบ} จะเข้า{เรื่องที่ตรวจสอบ} ประเภท{ประเภทการตรวจสอบ} ปีงบประมาณ พ.ศ. {ปีงบประมาณ} {ช่วงวันที่เข้าตรวจสอบ} โดยมีวัตถุประสงค์ ดังนี้
@@ -50,6 +82,7 @@ const section = (title: string, paragraphs: string[]) =>
 const noticeParts = (
   engagement: EngagementRow,
   {small}: EngagementWithRelatedRecords,
+  {agencyId}: EngagementAgency,
   day: Day,
   period: string | null,
 ) => ({
@@ -60,7 +93,7 @@ const noticeParts = (
     ({whoName, more, toDay}) =>
       `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}${toDay ? ` ถึงวันที่ ${formatDay(toDay, 'th', 'long')}` : ''}`,
   ),
-  requests: small.request.filter(({more}) => more === null).map(({words}) => words ?? ''),
+  requests: small.request.filter(({more, who}) => more === null && who === agencyId).map(({words}) => words ?? ''),
 })
 
 const noticeBody = (
@@ -105,49 +138,60 @@ export const auditNoticeLetter: DocumentTemplate = {
   name: 'audit-notice',
   view: 'audit/engagement/letter',
   async draw(deps, db, id) {
-    const engagement = await engagementById(db, id)
-    if (!engagement || (!engagement.notifiedOn && engagement.state !== 'planned')) return null
-    const {unitId, notifiedOn} = engagement
+    const read = await findNoticeAddressee(db, id, deps.clock.today())
+    if (!read) return null
+    const {engagement, agency, letter} = read
+    const {unitId} = engagement
+    const {notifiedOn} = agency
+    if (!notifiedOn && !isNoticeUnsent(engagement, agency)) return null
     const day = notifiedOn ?? deps.clock.today()
     const file = await readEngagementWithRelatedRecords(db, engagement, deps.clock.today())
     const names = await loadOfficeNames(deps, db, unitId)
-    const period = await formatAuditPeriod(db, {...engagement, notifiedOn: day}, deps.clock.today())
-    const parts = noticeParts(engagement, file, day, period)
+    const period = await formatAuditPeriod(
+      db,
+      {...engagement, notifiedOn: day},
+      deps.clock.today(),
+      findVisitSpan(agency),
+    )
+    const parts = noticeParts(engagement, file, agency, day, period)
     const {document, wording} = noticeBody(engagement, names, parts)
-    const signing = await loadAuditLetterSigning(deps, db, engagement, day)
+    const signing = await loadAuditLetterSigning(deps, db, letter, day)
     const model = {
       title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,
       crumbs: [],
-      back: engagementPath(id),
-      letter: engagement.noticeLetter ?? '',
+      back: engagementPath(engagement.id),
+      letter: agency.noticeLetter ?? '',
       from: names.unit,
       office: names.office,
       date: notifiedOn && formatDay(notifiedOn, 'th', 'long'),
       subject: 'แจ้งการเข้าตรวจสอบ',
-      to: await loadAuditeeAddressee(deps, db, engagement),
+      to: await loadAuditeeAddressee(deps, db, letter),
       // `compareScheduledAndNotifiedDates` reads the period from the archived notice.
       period,
       document: toDocumentView(document),
       responsibleUnit: names.unit,
       ...signing.model,
     }
-    return {model, wording, signing, named: await loadAuditLetterParties(deps, db, engagement)}
+    return {model, wording, signing, named: await loadAuditLetterParties(deps, db, letter)}
   },
   async requireAuthor(deps, db, caller, id) {
-    const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
-    const isDraft = engagement.state === 'planned'
+    const agency = orNotFound(await findEngagementAgency(db, id))
+    const engagement = await requireEngagementAuthor(deps, db, caller, agency.engagementId, 'lead')
     return {
       record: buildEngagementEventSubject(engagement),
-      href: `${engagementPath(id)}/notice/print`,
-      signatureForm: `${engagementPath(id)}/notice`,
-      stage: isDraft ? 'draft' : 'frozen',
+      href: noticePrintPath(agency),
+      signatureForm: `${engagementPath(engagement.id)}/notice`,
+      stage: isNoticeUnsent(engagement, agency) ? 'draft' : 'frozen',
     }
   },
   unkept: unarchivedDocumentsQuery('audit-notice', 'engagement', 'notifiedOn'),
 }
 
 /** Returns the reference (อ้างถึง) by which a later letter cites the notice, or null if no numbered notice was issued. */
-export const formatNoticeReference = ({noticeLetter, notifiedOn}: EngagementRow, office: string): string | null =>
+export const formatNoticeReference = (
+  {noticeLetter, notifiedOn}: Pick<EngagementAgency, 'noticeLetter' | 'notifiedOn'>,
+  office: string,
+): string | null =>
   notifiedOn && noticeLetter && noticeLetter !== '-'
     ? `หนังสือ${office} ที่ ${noticeLetter} ลงวันที่ ${formatDay(notifiedOn, 'th', 'long')}`
     : null

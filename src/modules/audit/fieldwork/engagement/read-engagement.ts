@@ -7,6 +7,8 @@ import {type Day, fiscalYearStart} from '#thai'
 import type {FindingResponseSummary} from '../../follow-up/finding/answer/answer.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import type {ApprovalRequestSummary} from '../../paper-refs.ts'
+import {listEngagementAgencies} from '../agency/engagement-agency.store.ts'
+import type {EngagementAgency} from '../agency/engagement-agency.ts'
 import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
 import type {MatrixRow} from '../matrix/matrix.ts'
 import {trimSlotsAtDeparture} from '../team/departure.store.ts'
@@ -34,6 +36,8 @@ export type EngagementWithRelatedRecords = {
   small: Record<EngagementDetailKind, EngagementDetailRow[]>
   /** The schedule slots with their stored dates, including days after an auditor has left the unit. */
   storedSlots?: EngagementDetailRow[]
+  /** All agencies that take part, of which `isAgencyAudited` selects those that are audited. */
+  agencies: EngagementAgency[]
   procedures: AuditProcedureTable[]
   matrix: MatrixRow[]
   papers: EngagementWorkingPaper[]
@@ -79,6 +83,7 @@ export async function readEngagementWithRelatedRecords(
     engagement,
     small,
     storedSlots,
+    agencies: await listEngagementAgencies(db, id),
     procedures,
     matrix,
     papers: await selectEngagementWorkingPapers(db, id),

@@ -14,6 +14,8 @@ import {dropPendingFindingEditions} from '../../follow-up/finding/edition/editio
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {listDroppedAudits, listEngagementsByLineage} from '../../planning/plan/carry-over.store.ts'
 import type {PlanEditionTable} from '../../planning/plan/tables.ts'
+import {alignFirstAgency, saveVisits, syncConcernedAgencies, toVisitRows} from '../agency/engagement-agency.actions.ts'
+import {listAgenciesWithVisits} from '../agency/visit-dates.ts'
 import {listUnsentResultLetters} from '../report/agency-letter.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {auditDocumentDistributions, listDistributions} from '../report/report.store.ts'
@@ -21,7 +23,7 @@ import {backdateFirstTeam} from '../team/join-team.ts'
 import {buildEngagementEventSubject} from './authorship.ts'
 import {columnsClearedOnWithdrawal, dateColumnByState, deriveStateFromDates} from './correction.ts'
 import {assertPlanItemNotDropped, lockOpenEngagement, recordEngagementStep} from './engagement.actions.ts'
-import {listLetterDateProblems, listStepDateProblems} from './engagement.invariants.ts'
+import {listStepDateProblems} from './engagement.invariants.ts'
 import {engagementById, engagements} from './engagement.store.ts'
 import {
   type EngagementBlocker,
@@ -34,7 +36,6 @@ import {
 import {listEngagementBlockers} from './gates.ts'
 import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementWithRelatedRecords} from './read-engagement.ts'
-import {compareScheduledAndNotifiedDates, rescheduleLetter} from './reschedule-letter.paper.ts'
 import {defaultResponseDueDate} from './response-deadline.ts'
 import type {EngagementTable} from './tables.ts'
 
@@ -169,6 +170,8 @@ export const engagementStageWithdrawal = engagements.withdrawal({
       changes.draftWithdrawnOn = tx.today
     }
     await engagements.change(tx, row, changes, 'step-withdrawn', {reason})
+    await alignFirstAgency(tx, id)
+    await syncConcernedAgencies(tx, id)
   },
 })
 
@@ -182,36 +185,13 @@ export async function issueAuditNotice(
   {onDay, letter, version, ...original}: Step & SignedOriginalScanInput & {letter: string},
 ): Promise<void> {
   const row = await lockOpenEngagement(tx, id, 'lead', version)
+  const visits = await listAgenciesWithVisits(tx.db, row, tx.today)
+  await saveVisits(tx, row, toVisitRows(visits))
   await advanceEngagement(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
   await backdateFirstTeam(tx, id, onDay)
   await recordLetterToAuditee(tx, row, 'notice', letter, onDay)
   const record = buildEngagementEventSubject(row)
   await archiveSignedDocument(tx, deps, auditNoticeLetter, {subjectId: id, record, on: onDay}, original)
-}
-
-/**
- * Records the letter that notifies the agency of the rescheduled audit dates.
- * @throws Refusal conflict: the agency has already been notified of these dates
- */
-export async function notifyRescheduledDates(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  {onDay, letter, ...original}: SignedOriginalScanInput & {onDay: Day; letter: string},
-) {
-  const row = await lockOpenEngagement(tx, id, 'lead', null)
-  const days = await compareScheduledAndNotifiedDates(tx.db, row, tx.today)
-  if (!days?.differs) throw conflict('engagement.newDays.same')
-  const problems = listLetterDateProblems(tx.today, row, {paper: 'notice', sentOn: onDay})
-  if (problems.length > 0) throw invalid(problems)
-  const day = days.last?.sentOn ?? onDay
-  if (onDay < day) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day})
-  await recordLetterToAuditee(tx, row, 'notice', letter, onDay)
-  const entry = (await listDistributions(tx.db, id)).at(-1)!
-  const after = {issuedPaper: 'notice', recipients: [entry.recipient], sentOn: onDay, sendingWay: entry.way, letter}
-  engagements.tell(tx, row, 'distributed', {after})
-  const issued = {subjectId: id, record: buildEngagementEventSubject(row), on: onDay, isAnew: true}
-  await archiveSignedDocument(tx, deps, rescheduleLetter(entry), issued, original)
 }
 
 /**

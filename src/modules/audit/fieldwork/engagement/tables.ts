@@ -6,6 +6,7 @@ import type {AuditRecordMetadataColumns} from '../../paper-columns.ts'
 declare module '#core' {
   interface Database {
     engagement: EngagementTable
+    engagementAgency: EngagementAgencyTable
     engagementStep: EngagementStepTable
     engagementObjective: EngagementObjectiveTable
     engagementMember: EngagementMemberTable
@@ -46,6 +47,7 @@ export type EngagementTable = AuditRecordMetadataColumns & {
   number: number
   title: string
   kind: string
+  /** The first of the audited agencies, which `engagementAgency` lists. */
   agencyId: string
   planId: string | null
   planItemId: string | null
@@ -84,6 +86,24 @@ export type EngagementTable = AuditRecordMetadataColumns & {
    */
   endedOn: string | null
   destroyedOn: string | null
+  version: number
+}
+
+/**
+ * An agency that takes part in an engagement. The first row has the engagement's own ID. An agency that only received
+ * findings or orders is not `isAudited`. `fromDay` and `toDay` are the dates of the visit, if several agencies are
+ * audited. A withdrawn agency was to be audited, but was not.
+ */
+export type EngagementAgencyTable = {
+  id: string
+  engagementId: string
+  agencyId: string
+  position: number
+  isAudited: number
+  fromDay: string | null
+  toDay: string | null
+  withdrawnOn: string | null
+  withdrawnReason: string | null
   version: number
 }
 

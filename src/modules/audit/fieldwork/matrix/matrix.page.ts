@@ -3,6 +3,7 @@
 import {can} from '#core'
 import {confirmButton, type PageViewerContextWithActor, pageHead} from '#web'
 import {acceptsDraftFindings, findingStateBadge} from '../../follow-up/finding/finding.ts'
+import {formatEngagementAgencies} from '../engagement/engagement.store.ts'
 import {engagementPath, hasReachedState} from '../engagement/engagement.ts'
 import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {programmePath} from '../programme/procedure.ts'
@@ -58,7 +59,7 @@ export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: Pa
   const item = (key: string, href: string, icon: string) => ({label: t(key), href, icon})
   return {
     ...pageHead(t('matrix.title'), ...programmeEngagementCrumbs(engagement, t)),
-    lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
+    lead: t('programme.lead', {title: engagement.title, agency: formatEngagementAgencies(engagement)}),
     state: matrix.length > 0 && state !== 'empty' ? programmeStateBadge(state, t) : null,
     add: edits ? `${base}/rows/new` : null,
     library: edits ? `${base}/library` : null,

@@ -1,4 +1,5 @@
 // The meetings that open and close an audit at the agency, with their minutes.
+
 import {can, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {headingBlock, textBlock} from '#services/approvals'
@@ -16,8 +17,8 @@ import {
   type Routes,
   withdrawalButton,
 } from '#web'
-import {withAgencyNameAsOf} from '../../agency.store.ts'
-import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {withAgencyNamesAsOf} from '../agency/engagement-agency.store.ts'
+import {type EngagementRow, formatEngagementAgencies} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {AuditPrintSheet} from '../engagement/engagement-plan.paper.ts'
 import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
@@ -45,7 +46,7 @@ const titles = {opening: 'รายงานการประชุมเปิ
  */
 async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMeetingTable): Promise<AuditPrintSheet> {
   const {unit, office} = await loadOfficeNames(deps, deps.db, engagement.unitId, row.heldOn)
-  const {agencyName} = await withAgencyNameAsOf(deps.db, engagement, row.heldOn)
+  const {agencyName} = await withAgencyNamesAsOf(deps.db, engagement, row.heldOn)
   const place = row.place === null ? '' : ` ณ ${row.place}`
   return {
     title: titles[row.kind],
@@ -78,7 +79,7 @@ function meetingsPage(
   const base = meetingsPath(engagement.id)
   return {
     ...pageHead(t('programme.meeting.many'), ...programmeEngagementCrumbs(engagement, t)),
-    lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
+    lead: t('programme.lead', {title: engagement.title, agency: formatEngagementAgencies(engagement)}),
     add: works ? `${base}/new` : null,
     items: rows.map((row) => ({
       id: row.id,

@@ -20,8 +20,10 @@ export const crossReferencedRecordPath = (end: CrossReferencedRecord, engagement
     ? `/audit/findings/${end.id}`
     : `${workingPaperPath({engagementId, id: end.paperId ?? end.id})}${end.kind === 'evidence' ? '#evidence' : ''}`
 
-export const formatCrossReferencedRecord = ({kind, label, title}: CrossReferencedRecord, t: Translate): string =>
-  t(`paper.link.${kind}`, {label, title})
+export const formatCrossReferencedRecord = (
+  {kind, label, title, isWithdrawn}: CrossReferencedRecord,
+  t: Translate,
+): string => t(`paper.link.${kind}`, {label, title}) + (isWithdrawn ? ` · ${t('finding.state.withdrawn')}` : '')
 
 type CurrentRecord = {
   /** The id of the working paper or finding whose page is shown. */

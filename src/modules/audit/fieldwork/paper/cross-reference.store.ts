@@ -1,4 +1,5 @@
 import {type Ability, type Reader, visible, type Writer} from '#core'
+import {agenciesById} from '../../agencies.ts'
 import type {CrossReferenceTable} from '../engagement/tables.ts'
 
 type EndKind = CrossReferenceTable['toKind']
@@ -15,6 +16,7 @@ export type CrossReferencedRecord = {
   paperId: string | null
   /** True for evidence that has been replaced by a newer version. */
   replaced: boolean
+  isWithdrawn?: boolean
 }
 
 /**
@@ -48,17 +50,20 @@ export async function listReferenceableRecords(
     .execute()
   const findings = await db
     .selectFrom('finding')
-    .select(['id', 'number', 'title'])
+    .select(['id', 'number', 'title', 'commonId', 'agencyId', 'state'])
     .where('engagementId', '=', engagementId)
     .$if(only !== null, (query) => query.where('id', 'in', only ?? []))
     .where(visible(ability, 'read', 'Finding', 'finding'))
     .orderBy('number')
     .orderBy('id')
     .execute()
+  const agencies = await agenciesById(db)
   return [
     ...papers.map((row) => ({...row, kind: 'paper' as const, replaced: false})),
-    ...findings.map(({number, ...row}) => ({
-      ...row,
+    ...findings.map(({id, number, title, commonId, agencyId, state}) => ({
+      id,
+      title: commonId ? `${title} (${agencies.get(agencyId)?.name ?? ''})` : title,
+      isWithdrawn: state === 'withdrawn',
       kind: 'finding' as const,
       label: String(number),
       paperId: null,

@@ -19,15 +19,34 @@ export const evidence = withEvents('evidence', {
 export const setEvidenceReplacedBy = (db: Writer, id: string, replacedById: string | null) =>
   db.updateTable('evidence').set({replacedById}).where('id', '=', id).execute()
 
-/** Finds evidence in the engagement with the same content hash, together with its working paper. */
-export const findEvidenceByHash = (db: Reader, engagementId: string, sha256: string) =>
+const selectEngagementEvidence = (db: Reader, engagementId: string) =>
   db
     .selectFrom('evidence')
     .innerJoin('workingPaper', 'workingPaper.id', 'evidence.paperId')
-    .select(['evidence.name', 'evidence.edition', 'workingPaper.reference', 'workingPaper.title'])
+    .selectAll('evidence')
+    .select(['workingPaper.reference', 'workingPaper.title'])
     .where('evidence.engagementId', '=', engagementId)
-    .where('evidence.sha256', '=', sha256)
-    .executeTakeFirst()
+    .orderBy('workingPaper.referenceKey')
+    .orderBy('evidence.id')
+
+/** Lists an engagement's evidence that has this content, including earlier versions, each with its working paper. */
+export const listEvidenceByHash = (db: Reader, engagementId: string, sha256: string) =>
+  selectEngagementEvidence(db, engagementId).where('evidence.sha256', '=', sha256).execute()
+
+/** Lists the current evidence of an engagement's other working papers, except content that this paper already has. */
+export const listReusableEvidence = (db: Reader, {id, engagementId}: {id: string; engagementId: string}) =>
+  selectEngagementEvidence(db, engagementId)
+    .where('evidence.replacedById', 'is', null)
+    .where(
+      'evidence.sha256',
+      'not in',
+      db.selectFrom('evidence as own').select('own.sha256').where('own.paperId', '=', id),
+    )
+    .execute()
+
+/** Attaches a file that several working papers share to another of them, if it is attached to the paper `fromId`. */
+export const moveEvidenceFile = (db: Writer, fileId: string, fromId: string, toId: string) =>
+  db.updateTable('file').set({subjectId: toId}).where('id', '=', fileId).where('subjectId', '=', fromId).execute()
 
 /**
  * Asserts that none of these files from an audited agency is used as evidence, before they are deleted. Working papers

@@ -6,6 +6,8 @@ import {documentCell, headingBlock, numericCell, textBlock} from '#services/appr
 import {type DocumentBlock, toBlockViews, toDocumentView} from '#services/documents'
 import {parseTextIntoBlocks} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {withAgencyResultsText} from './agency-results.ts'
+import {formatCrossReferencedRecord} from './cross-reference.page.ts'
 import type {ListedWorkingPaper} from './paper-list.store.ts'
 import {formatSampleSummary, formatSignatureDate, shortHash} from './paper-signature.page.ts'
 import type {WorkingPaperDetails} from './read-paper.ts'
@@ -76,7 +78,7 @@ function buildBodyBlocks({paper, procedure, evidence, references, ends, notes}: 
   )
   const parts = workingPaperTextFields.flatMap((part) => [
     headingBlock(t(`paper.${part}`)),
-    ...parseTextIntoBlocks(paper[part] ?? '-'),
+    ...parseTextIntoBlocks(withAgencyResultsText(paper)[part] ?? '-'),
     ...(part === 'source' && sample ? [headingBlock(t('paper.sample.one')), ...sampleBlocks(sample)] : []),
   ])
   return [
@@ -87,7 +89,7 @@ function buildBodyBlocks({paper, procedure, evidence, references, ends, notes}: 
     ...(others.length > 0
       ? [
           headingBlock(t('paper.link.title')),
-          ...others.map(({kind, label, title}) => textBlock(t(`paper.link.${kind}`, {label, title}))),
+          ...others.map((other) => textBlock(formatCrossReferencedRecord(other, t))),
         ]
       : []),
     ...(notes.length > 0 ? [headingBlock(t('paper.note.title')), noteTable(notes)] : []),

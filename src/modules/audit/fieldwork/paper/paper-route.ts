@@ -3,7 +3,7 @@
 import type {Deps, Translate} from '#core'
 import {loadOfficeNames} from '#services/signatures'
 import {formGroup, type Routes} from '#web'
-import {withAgencyNameAsOf} from '../../agency.store.ts'
+import {withAgencyNamesAsOf} from '../agency/engagement-agency.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {workingPaperListCrumbs} from './paper-index.page.ts'
 import {loadWorkingPaperWithEngagement, type WorkingPaperDetails} from './read-paper.ts'
@@ -19,7 +19,7 @@ export const workingPaperRoute = `${workingPapersRoute}/:paperId`
 export async function withUnitNamesAsOfSignOff(deps: Deps, read: WorkingPaperDetails) {
   const day = read.paper.state === 'draft' ? null : read.paper.preparedOn
   const {unit: unitName} = await loadOfficeNames(deps, deps.db, read.engagement.unitId, day)
-  return {read: {...read, engagement: await withAgencyNameAsOf(deps.db, read.engagement, day)}, unitName}
+  return {read: {...read, engagement: await withAgencyNamesAsOf(deps.db, read.engagement, day)}, unitName}
 }
 
 export const buildWorkingPaperCrumbs = (

@@ -17,6 +17,14 @@ declare module '#core' {
   }
 }
 
+/** The agency's name is kept as it was signed. */
+export type AgencyResult = {
+  agencyId: string
+  agencyName: string
+  outcome: 'passed' | 'failed' | 'not-applicable'
+  note: string | null
+}
+
 /**
  * A working paper. `reference` is its number in the engagement (`A-1`), and `referenceKey` is that number in sortable
  * form. `sample` is JSON: population, size, seed and drawn items. `preparerId`, `reviewerId` and `editedById` are
@@ -44,6 +52,8 @@ export type WorkingPaperTable = AuditRecordMetadataColumns & {
    */
   addenda: string | null
   workDone: string | null
+  /** The result at each agency, if the engagement audits several. */
+  agencyResults: Json<AgencyResult[]> | null
   result: string | null
   conclusion: string | null
   state: 'draft' | 'prepared' | 'reviewed'
@@ -58,7 +68,7 @@ export type WorkingPaperTable = AuditRecordMetadataColumns & {
 /**
  * An evidence file of a working paper. A replaced file is kept and points to its replacement. If `origin` is set, an
  * agency sent the file, which stays attached to the agency's record, and `originWords` describes who sent it, when and
- * in what context.
+ * in what context. Several working papers of one engagement can have the same `fileId`.
  */
 export type EvidenceTable = AuditRecordMetadataColumns & {
   id: string
@@ -143,6 +153,8 @@ type WorkHoursTable = AuditRecordMetadataColumns & {
   workedOn: string
   minutes: number
   what: string
+  /** 1 if the row is a part of the auditor's stated person-days (see `actual-days.ts`), and otherwise null. */
+  isSpread: number | null
 }
 
 /** A document requested from the agency. It is late from `dueOn` until `deliveredOn`. */

@@ -1,4 +1,5 @@
 // The forms that create, edit, sign, review and delete a working paper, and the forms for its evidence.
+
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
@@ -16,8 +17,14 @@ import {
 } from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import {findAvailableReviewMethod} from '../programme/review-method.ts'
-import {addEvidence, attachAgencyFilesAsEvidence, removeEvidence, replaceEvidence} from './evidence.actions.ts'
-import {listAgencySentFiles} from './evidence.store.ts'
+import {
+  addEvidence,
+  attachAgencyFilesAsEvidence,
+  removeEvidence,
+  replaceEvidence,
+  reuseEvidence,
+} from './evidence.actions.ts'
+import {listAgencySentFiles, listEvidenceByHash, listReusableEvidence} from './evidence.store.ts'
 import {formatEvidenceOrigin, maxAgencyEvidenceFiles} from './evidence-sent.ts'
 import {workingPaperListCrumbs} from './paper-index.page.ts'
 import {loadWorkingPaperReviewParams} from './paper-review.ts'
@@ -204,6 +211,8 @@ const evidenceRoute = `${workingPaperRoute}/evidence/:evidenceId`
 
 const file = field.file({label: 'paper.evidence.file', help: 'paper.evidence.fileHelp', accept: buildAcceptAttribute()})
 
+const formatReferences = (papers: {reference: string}[]) => papers.map(({reference}) => reference).join(', ')
+
 /** Routes that attach, replace, remove and download a working paper's evidence. */
 export function evidenceRoutes(router: Routes, deps: Deps): void {
   const form = createWorkingPaperFormGroup(router, deps)
@@ -222,14 +231,27 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   form('attached', {
     path: `${workingPaperRoute}/evidence/sent`,
     requireOpen: assertCanEditWorkingPapers,
-    fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, optionalCheckboxValuesSchema())},
-    async widgets({engagement}, _, ctx) {
-      const options = (await listAgencySentFiles(deps.db, engagement, {most: maxAgencyEvidenceFiles})).map((each) => ({
+    fields: {
+      reused: field.custom({kind: 'checkboxes', label: 'answer.evidence.reused'}, optionalCheckboxValuesSchema()),
+      sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, optionalCheckboxValuesSchema()),
+    },
+    async widgets({engagement, paper}, t, ctx, {values}) {
+      const sent = (await listAgencySentFiles(deps.db, engagement, {most: maxAgencyEvidenceFiles})).map((each) => ({
         value: each.id,
         label: each.name,
         help: formatEvidenceOrigin(each, engagement.id, ctx.state.lang),
       }))
-      return {sent: {options}}
+      const byContent = Map.groupBy(await listReusableEvidence(deps.db, paper), ({sha256}) => sha256)
+      const reused = [...byContent.values()].map((same) => ({
+        value: same[0]!.id,
+        label: same[0]!.name,
+        help: t('answer.evidence.inPapers', {references: formatReferences(same)}),
+      }))
+      // A list without files is left out, unless it was ticked on an outdated page and has an error to show.
+      return {
+        reused: reused.length > 0 || values?.reused ? {options: reused} : null,
+        sent: sent.length > 0 || values?.sent ? {options: sent} : null,
+      }
     },
     page: (_, t) => ({title: t('answer.evidence.title'), lead: '', verb: t('answer.evidence.submit')}),
     view: 'audit/paper/sent',
@@ -243,10 +265,18 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
         lead: t(count < maxAgencyEvidenceFiles ? 'answer.evidence.lead' : 'answer.evidence.leadMost', {
           count: maxAgencyEvidenceFiles,
         }),
-        empty: count === 0 && shown.state.values === null ? {why: t('answer.evidence.none'), todo: null, action} : null,
+        empty:
+          count === 0 && !page.form.fields.reused && shown.state.values === null
+            ? {why: t('answer.evidence.none'), todo: null, action}
+            : null,
       }
     },
-    run: (tx, {engagement, paper}, {sent}) => attachAgencyFilesAsEvidence(tx, engagement.id, paper.id, sent),
+    check: ({reused = [], sent = []}) =>
+      reused.length + sent.length > 0 ? [] : [buildFieldError('', 'answer.evidence.noneTicked')],
+    async run(tx, {engagement, paper}, {reused, sent}) {
+      if (sent.length > 0) await attachAgencyFilesAsEvidence(tx, engagement.id, paper.id, sent)
+      if (reused.length > 0) await reuseEvidence(tx, engagement.id, paper.id, reused)
+    },
   })
   router.get(`${evidenceRoute}/file`, (ctx) => download(ctx, deps))
   form('replaced', {
@@ -255,13 +285,17 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
       const found = await loadWorkingPaperWithEngagement(ctx, deps)
       const old = (await listWorkingPaperEvidence(deps.db, found.paper.id)).find(({id}) => id === ctx.params.evidenceId)
       if (!old) throw notFound()
-      return {...found, old}
+      const same = await listEvidenceByHash(deps.db, old.engagementId, old.sha256)
+      return {...found, old, others: same.filter(({id, replacedById}) => id !== old.id && replacedById === null)}
     },
     requireOpen: assertCanEditWorkingPapers,
     fields: {file},
-    page: ({old}, t) => ({
+    page: ({old, others}, t) => ({
       title: t('paper.evidence.replace'),
-      lead: t('paper.evidence.replaceLead', {name: old.name}),
+      lead: t(others.length > 0 ? 'paper.evidence.replaceSharedLead' : 'paper.evidence.replaceLead', {
+        name: old.name,
+        references: formatReferences(others),
+      }),
       verb: t('paper.evidence.replace'),
     }),
     run: (tx, {engagement, paper, old}, input) => replaceEvidence(tx, engagement.id, paper.id, old.id, input.file),

@@ -1,5 +1,7 @@
 // The fields of a working paper.
+
 import {field, type VersionedInput} from '#web'
+import type {WorkingPaperTable} from './tables.ts'
 import {workingPaperReferenceSchema, workingPaperSelfReviewChecklist} from './working-paper.ts'
 
 const longText = (
@@ -27,7 +29,8 @@ export const workingPaperFields = {
   result: longText('result', 40_000, 10),
   conclusion: longText('conclusion', 8000, 4, {}),
 }
-export type WorkingPaperInput = VersionedInput<typeof workingPaperFields>
+export type WorkingPaperInput = VersionedInput<typeof workingPaperFields> &
+  Partial<Pick<WorkingPaperTable, 'agencyResults'>>
 
 export const selfReviewChecklistField = field.checkboxes(workingPaperSelfReviewChecklist, 'paper.check', {
   label: 'paper.checklist',

@@ -1,7 +1,9 @@
 import {can, type Translate} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {callout, confirmButton, fact, type PageViewerContext, pageHead} from '#web'
+import {formatEngagementAgencies} from '../engagement/engagement.store.ts'
 import {findAvailableReviewMethod, isReviewer} from '../programme/review-method.ts'
+import {withAgencyResultsText} from './agency-results.ts'
 import {buildCrossReferenceItems, referencesPath} from './cross-reference.page.ts'
 import {workingPaperBadge, workingPaperListCrumbs} from './paper-index.page.ts'
 import {
@@ -37,11 +39,15 @@ export function workingPaperPage(read: WorkingPaperDetails, history: RecordTimel
   return {
     ...pageHead(`${paper.reference} ${paper.title}`, ...workingPaperListCrumbs(engagement, t)),
     badge: workingPaperBadge(paper.state, t),
-    lead: [engagement.agencyName, t('paper.version', {version: paper.version})].join(' · '),
+    lead: [formatEngagementAgencies(engagement), t('paper.version', {version: paper.version})].join(' · '),
     why: written ? t(written.key) : null,
     waits: buildBlockerNotice(read, {missing, open, writes}, t),
     facts: buildFactRows(read, t),
-    texts: workingPaperTextFields.map((part) => ({part, label: t(`paper.${part}`), text: paper[part]})),
+    texts: workingPaperTextFields.map((part) => ({
+      part,
+      label: t(`paper.${part}`),
+      text: withAgencyResultsText(paper)[part],
+    })),
     addenda: formatAddenda(paper, t),
     addAddendum:
       acceptsAddenda(engagement) && can(ability, 'lead', 'Engagement', engagement) ? `${path}/addendum` : null,

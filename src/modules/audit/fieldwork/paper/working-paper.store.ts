@@ -2,6 +2,7 @@ import {sql} from 'kysely'
 import {type Ability, buildNameLookup, entity, insertOrRejectDuplicate, type Reader, visible} from '#core'
 import {invalidField} from '#lib'
 import type {EvidenceTable, ReviewNoteTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
+import {withAgencyResultsText} from './agency-results.ts'
 
 /**
  * The working paper entity. Anyone who may read a working paper may also read its history and download its files. Each
@@ -13,6 +14,10 @@ export const workingPapers = entity('workingPaper', {
   name: buildNameLookup('workingPaper', ({reference, title}) => `${reference} ${title}`),
   page: {label: 'paper.one', table: 'working_paper', href: (id) => `/audit/papers/${id}`, confidential: true},
   as: {title: 'paperTitle'},
+  say: {
+    agencyResults: (agencyResults) =>
+      withAgencyResultsText({agencyResults: String(agencyResults), result: null}).result,
+  },
   // These columns are not logged as field changes in the audit trail. Some are internal (ids and the sort key). Others,
   // such as the procedure and the sample, are logged separately as a name or summary. The status and signers are
   // already shown by each event's type, user and date.

@@ -1,4 +1,5 @@
 // A working paper: its reference, what it must contain before it is signed, and what exactly a signature covers.
+
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {type AssertSchemaAccepts, createImmutableJsonReader, type Message, readJson} from '#lib'
@@ -14,6 +15,7 @@ import type {
   WorkingPaperTable,
 } from '../engagement/tables.ts'
 import type {ProcedureTexts} from '../programme/procedure.ts'
+import {withAgencyResultsText} from './agency-results.ts'
 import {parseStoredSample} from './sample.ts'
 import {signedContentSchema} from './signed-content.schema.ts'
 
@@ -79,11 +81,12 @@ export const workingPaperTextFields = ['purpose', 'source', 'workDone', 'result'
  * evidence is attached, and the conclusion is optional.
  */
 export const missingWorkingPaperParts = (
-  paper: Partial<Pick<WorkingPaperTable, (typeof workingPaperTextFields)[number]>>,
+  paper: Partial<Pick<WorkingPaperTable, (typeof workingPaperTextFields)[number] | 'agencyResults'>>,
   hasEvidence: boolean,
 ) =>
   workingPaperTextFields.filter(
-    (part) => paper[part] === null && part !== 'conclusion' && !(part === 'source' && hasEvidence),
+    (part) =>
+      withAgencyResultsText(paper)[part] === null && part !== 'conclusion' && !(part === 'source' && hasEvidence),
   )
 
 /** Proposes the texts of a working paper that follow from its procedure. */
@@ -134,7 +137,7 @@ export const readSignedContent = createImmutableJsonReader<
  * hashes of its ledger test results, sample test sheets and evidence files.
  */
 export function serialiseWorkingPaperForSigning(paper: WorkingPaperTable, evidence: readonly EvidenceTable[]): string {
-  const {reference, title, procedureId, purpose, source, workDone, result, conclusion} = paper
+  const {reference, title, procedureId, purpose, source, workDone, result, conclusion} = withAgencyResultsText(paper)
   const sample = parseStoredSample(paper.sample)
   const content: SignedContent = {
     reference,

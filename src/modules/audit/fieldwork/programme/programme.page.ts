@@ -1,8 +1,10 @@
 // The page of the work programme: its procedures and their progress, its signatures, and what prevents its approval.
+
 import {can, canSome, type Translate} from '#core'
 import {newId, readJson} from '#lib'
 import {callout, confirmButton, formModel, type PageViewerContextWithActor, pageHead} from '#web'
 import type {EarlierEngagement} from '../engagement/earlier.store.ts'
+import {formatEngagementAgencies} from '../engagement/engagement.store.ts'
 import {
   engagementPath,
   hasReachedState,
@@ -107,7 +109,7 @@ export function programmePage(
   return {
     ...pageHead(t('programme.title'), ...programmeEngagementCrumbs(engagement, t)),
     tabs: engagementTabs(engagement, reader, 'programme'),
-    lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
+    lead: t('programme.lead', {title: engagement.title, agency: formatEngagementAgencies(engagement)}),
     state: programmeStateBadge(state, t),
     add: edits ? `${base}/procedures/new` : null,
     library: edits ? `${base}/library` : null,

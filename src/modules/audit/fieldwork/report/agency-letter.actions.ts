@@ -10,6 +10,8 @@ import {askAboutPastCompletionDates} from '../../follow-up/finding/draft/draft.a
 import {listIssueDateProblems} from '../../follow-up/finding/finding.invariants.ts'
 import {findings} from '../../follow-up/finding/finding.store.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
+import {askAboutOtherAgenciesNamed} from '../../follow-up/finding/multi-agency/multi-agency.questions.ts'
+import {syncConcernedAgencies} from '../agency/engagement-agency.actions.ts'
 import {buildEngagementEventSubject} from '../engagement/authorship.ts'
 import {lockEngagementForTeam, lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {listLetterDateProblems} from '../engagement/engagement.invariants.ts'
@@ -55,6 +57,7 @@ async function addToDistributionList(tx: Tx, sent: AgencyLetter, paper: string, 
   await auditDocumentDistributions.insert(tx, entry)
   const after = {issuedPaper: paper, recipients: [recipient], sentOn, sendingWay: entry.way, letter}
   engagements.tell(tx, engagement, 'distributed', {after})
+  await syncConcernedAgencies(tx, engagement.id)
   return {subjectId: letterId, record: buildEngagementEventSubject(engagement), on: sentOn}
 }
 
@@ -86,6 +89,7 @@ export async function sendFurtherDraftLetter(
   const changes = {state: 'issued', issuedOn: input.onDay, answerDueOn, letterId: id, letterDueOn: answerDueOn} as const
   await requireLedgerFindingsReviewed(tx, deps, unsent.findings, input.onDay)
   askAboutPastCompletionDates(tx, unsent.findings, input.onDay)
+  await askAboutOtherAgenciesNamed(tx, engagementId, unsent.findings)
   for (const row of unsent.findings)
     await findings.change(tx, await findings.locked(tx, row.id, null), changes, 'issued')
   const issued = await addToDistributionList(tx, unsent, 'draft-report', input)
@@ -113,7 +117,7 @@ export const furtherDraftLetterCorrection = auditDocumentDistributions.correctio
         ? [buildFieldError('responseDueOn', 'auditCorrection.problem.answerTime')]
         : []),
     ])
-    const isRedated = onDay !== entry.sentOn || letterDueOn !== stated
+    const isRedated = onDay !== entry.sentOn || (sent.findings.length > 0 && letterDueOn !== stated)
     if (!isRedated && letter === entry.letter) throw conflict('followUp.problem.nothingCorrected')
     await auditDocumentDistributions.change(tx, entry, {letter, sentOn: onDay}, 'corrected', {unitId, reason})
     for (const {id, edition, answerDueOn: before} of isRedated ? sent.findings : []) {
@@ -128,7 +132,7 @@ export const furtherDraftLetterCorrection = auditDocumentDistributions.correctio
 })
 
 /**
- * Records the letter that sends the report's results to an agency other than the audited one.
+ * Records the letter that sends the report's results to an agency other than the first.
  * @throws Refusal conflict; invalid
  */
 export async function sendFurtherResultLetter(

@@ -1,8 +1,12 @@
 // Lists each agency's own documents on the page of an engagement's distribution list.
+
 import {can, type Reader} from '#core'
 import {type PageViewerContext, withQuery} from '#web'
+import {listEngagementAgencies} from '../agency/engagement-agency.store.ts'
+import {engagementAgenciesPath, isAuditRound} from '../agency/engagement-agency.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
+import {isNoticeUnsent, noticePrintPath} from '../engagement/notice.page.ts'
 import {
   type AgencyLetter,
   draftLetterCorrectionPath,
@@ -15,6 +19,7 @@ import {
   resultLetterPrintPath,
 } from './agency-letter.ts'
 import type {IssuedDocumentKind} from './distribution.ts'
+import {listDistributions} from './report.store.ts'
 
 /** `entryId` is the letter's entry in the distribution list, once it has been sent. */
 type AgencyDocument = {
@@ -34,7 +39,10 @@ export async function loadAgencyDocuments(
   const isOpen = !isEngagementClosedOrCancelled(engagement)
   const leads = isOpen && can(ability, 'lead', 'Engagement', engagement) && engagement.draftIssuedOn !== null
   const works = isOpen && can(ability, 'work', 'Engagement', engagement)
-  const toRow = ({agencyName, entry}: AgencyLetter, links: Record<string, string | false>) => ({
+  const toRow = (
+    {agencyName, entry}: Pick<AgencyLetter, 'agencyName' | 'entry'>,
+    links: Record<string, string | false>,
+  ) => ({
     agency: agencyName,
     entryId: entry?.id ?? null,
     note: entry ? null : t('agencyLetter.unsent'),
@@ -42,8 +50,26 @@ export async function loadAgencyDocuments(
   })
   const ifSeveral = (letters: AgencyLetter[]) => (letters.length > 1 ? letters : [])
   const results = ifSeveral(await listResultLetters(db, engagement))
+  const all = await listEngagementAgencies(db, engagement.id)
+  const notices = (await listDistributions(db, engagement.id)).filter(({paper}) => paper === 'notice')
+  const notifies = isOpen && can(ability, 'lead', 'Engagement', engagement)
   return {
-    notice: [],
+    notice: all
+      .filter((it) => isAuditRound(all) && (it.notifiedOn || isNoticeUnsent(engagement, it)))
+      .map((agency) => {
+        const entry = notices.find(({letterId}) => (letterId ?? engagement.id) === agency.id)
+        return toRow(
+          {...agency, entry},
+          {
+            print: noticePrintPath(agency),
+            record: notifies && !entry && `${engagementPath(engagement.id)}/notice`,
+            correct:
+              notifies &&
+              Boolean(entry?.letterId) &&
+              `${engagementAgenciesPath(engagement.id)}/${agency.id}/notice-correction`,
+          },
+        )
+      }),
     'draft-report': ifSeveral(await listDraftLetters(db, engagement)).map((letter) => {
       const changes = leads && !isFirstAgencyLetter(letter)
       return toRow(letter, {

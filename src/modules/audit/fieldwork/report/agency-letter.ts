@@ -1,6 +1,6 @@
-// An audit may have findings for several agencies. Each agency gets its own letters, with only its own findings and
-// orders. The letters of the audited agency are archived under the engagement's ID. Any other letter is archived under
-// the ID of its first finding or, without a finding, of its first order.
+// Each agency gets its own letters, with only its own findings and orders. The letters of the first audited agency are
+// archived under the engagement's ID, and those of a further audited agency under the ID of its row. Any other letter is
+// archived under the ID of its first finding or, without a finding, of its first order.
 
 import type {Reader} from '#core'
 import {pluckIds} from '#lib'
@@ -9,8 +9,9 @@ import {loadLastEditionModel} from '#services/documents'
 import type {Day} from '#thai'
 import {withQuery} from '#web'
 import {agenciesById} from '../../agencies.ts'
-import type {FindingRow} from '../../follow-up/finding/finding.store.ts'
-import {listAllEngagementFindings} from '../../follow-up/finding/finding.store.ts'
+import {type FindingRow, listAllEngagementFindings} from '../../follow-up/finding/finding.store.ts'
+import {listAuditedAgencies, listEngagementAgencies} from '../agency/engagement-agency.store.ts'
+import {type EngagementAgency, isAuditRound} from '../agency/engagement-agency.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {formatNoticeReference} from '../engagement/notice.page.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
@@ -32,6 +33,8 @@ export type AgencyLetter = {
   /** The agency to whose head the letter is addressed. */
   agencyId: string
   agencyName: string
+  /** The letter's agency, if it is audited and does not only receive findings or orders. */
+  audited: EngagementAgency | undefined
   /** The letter's findings, including those that were withdrawn after being issued. */
   findings: FindingRow[]
   /** The entry of the distribution list that gives the letter its number and date, once it has been sent. */
@@ -58,55 +61,72 @@ export const resultLetterSendingPath = letterPath('letter/sending')
 export const resultLetterFormPath = (letter: LetterAddress): string =>
   isFirstAgencyLetter(letter) ? `${distributionPath(letter.engagement.id)}/report/new` : resultLetterSendingPath(letter)
 
-/** Formats a letter's reference to the audit notice, which only the audited agency has received. */
-export const formatLetterReference = ({engagement, agencyId}: AgencyLetter, office: string): string | null =>
-  agencyId === engagement.agencyId ? formatNoticeReference(engagement, office) : null
+/** Formats a letter's reference to its agency's audit notice, if there is one. */
+export const formatLetterReference = ({audited}: AgencyLetter, office: string): string | null =>
+  audited ? formatNoticeReference(audited, office) : null
 
 /** Loads the engagement to which a letter belongs. */
 export const findLetterEngagement = async (db: Reader, id: string) =>
   (await engagementById(db, id)) ?? engagementById(db, (await findLetterEngagementId(db, id)) ?? '')
 
-async function followMergers(db: Reader, agencyId: string, seen: string[] = []): Promise<string> {
+export async function followMergers(db: Reader, agencyId: string, seen: string[] = []): Promise<string> {
   const isClosed = (await agenciesById(db)).get(agencyId)?.closedOn && !seen.includes(agencyId)
   const successor = isClosed ? await findSuccessorUnit(db, agencyId) : null
   return successor ? followMergers(db, successor.id, [...seen, agencyId]) : agencyId
 }
 
 /**
- * Adds to each row the agency that receives it. A merged agency's rows go to its successor, and the rows of the audited
- * agency's work groups go to the audited agency.
+ * Adds to each row the agency that receives it. A merged agency's rows go to its successor, and the rows of an audited
+ * agency's work groups go to that agency.
  */
 export async function withAddressees<Row extends {agencyId: string}>(
   db: Reader,
-  engagement: Pick<EngagementRow, 'agencyId'>,
+  engagement: Pick<EngagementRow, 'id'>,
   rows: readonly Row[],
 ) {
   const agencies = await agenciesById(db)
+  const auditedIds = (await listAuditedAgencies(db, engagement.id)).map(({agencyId}) => agencyId)
   return Array.fromAsync(rows, async (row) => {
-    if (row.agencyId === engagement.agencyId) return {...row, addresseeId: row.agencyId}
-    const audited = await followMergers(db, engagement.agencyId)
+    if (auditedIds.includes(row.agencyId)) return {...row, addresseeId: row.agencyId}
+    const successors = await Array.fromAsync(auditedIds, (id) => followMergers(db, id))
     const id = await followMergers(db, row.agencyId)
-    return {...row, addresseeId: id === audited || agencies.get(id)?.officeId === audited ? engagement.agencyId : id}
+    const addresseeId =
+      auditedIds[successors.indexOf(id)] ?? auditedIds[successors.indexOf(agencies.get(id)?.officeId ?? id)]
+    return {...row, addresseeId: addresseeId ?? id}
   })
+}
+
+/** Selects the findings, orders, requests or letters that go to the same addressee as those of one agency. */
+export async function selectAgencyRows<Row extends {agencyId: string}>(
+  db: Reader,
+  agency: {engagementId: string; agencyId: string},
+  rows: readonly Row[],
+) {
+  const engagement = {id: agency.engagementId}
+  const [own] = await withAddressees(db, engagement, [agency])
+  return (await withAddressees(db, engagement, rows)).filter(({addresseeId}) => addresseeId === own?.addresseeId)
 }
 
 const firstId = (rows: readonly {id: string}[]) => rows.map(({id}) => id).sort()[0] ?? ''
 const wasNeverIssued = ({state, issuedOn}: FindingRow) => state === 'withdrawn' && issuedOn === null
 
 /**
- * Lists the letters that send draft findings: the first letter, which goes to the audited agency, the further letters
- * that have been sent, and one unsent letter for each agency with draft findings.
+ * Lists the letters that send draft findings: the first letter, which goes to the first audited agency, the further
+ * letters that have been sent, and one unsent letter for each agency with draft findings. Until the report is submitted,
+ * an audited agency without findings has a letter too, which says so.
  */
 export async function listDraftLetters(db: Reader, engagement: EngagementRow): Promise<AgencyLetter[]> {
   const all = (await listAllEngagementFindings(db, engagement.id)).filter((row) => !wasNeverIssued(row))
   const rows = await withAddressees(db, engagement, all)
   const agencies = await agenciesById(db)
   const entries = (await listDistributions(db, engagement.id)).filter(({paper}) => paper === 'draft-report')
+  const audited = await listAuditedAgencies(db, engagement.id)
   const toLetter = (id: string, agencyId: string, findings: FindingRow[]): AgencyLetter => ({
     id,
     engagement,
     agencyId,
     agencyName: agencies.get(agencyId)?.name ?? '',
+    audited: audited.find((each) => each.agencyId === agencyId),
     findings,
     entry: entries.find(({letterId}) => (letterId ?? engagement.id) === id),
   })
@@ -122,8 +142,19 @@ export async function listDraftLetters(db: Reader, engagement: EngagementRow): P
     rows.filter((row) => row.state === 'draft' && !first.includes(row)),
     ({addresseeId}) => addresseeId,
   )
+  const ofAudited = audited.slice(1).flatMap(({id, agencyId}) => {
+    if (entries.some(({letterId}) => letterId === id)) {
+      const own = sent.get(id) ?? []
+      sent.delete(id)
+      return toLetter(id, agencyId, own)
+    }
+    const own = unsent.get(agencyId) ?? []
+    unsent.delete(agencyId)
+    return own.length > 0 || !engagement.reportSubmittedOn ? toLetter(id, agencyId, own) : []
+  })
   return [
     toLetter(engagement.id, engagement.agencyId, first),
+    ...ofAudited,
     ...[...sent].map(([id, own]) => toLetter(id, own[0]?.addresseeId ?? '', own)),
     ...[...unsent].map(([agencyId, own]) => toLetter(firstId(own), agencyId, own)),
   ]
@@ -132,11 +163,12 @@ export async function listDraftLetters(db: Reader, engagement: EngagementRow): P
 export const listUnsentDraftLetters = async (db: Reader, engagement: EngagementRow) =>
   (await listDraftLetters(db, engagement)).filter((letter) => !isFirstAgencyLetter(letter) && !letter.entry)
 
-export type ResultLetter = AgencyLetter & {orders: ReportOrderRow[]}
+/** `isShared` means that the report also concerns other agencies, including any that were taken out of a round. */
+export type ResultLetter = AgencyLetter & {orders: ReportOrderRow[]; isShared: boolean}
 
 /**
- * Lists the letters that send the decided report's results, one for each agency with findings or orders. The audited
- * agency's letter comes first. If there are others, the report itself goes to no agency.
+ * Lists the letters that send the decided report's results, one for each agency that was audited or has findings
+ * or orders. The first audited agency's letter comes first. If there are others, the report itself goes to no agency.
  */
 export async function listResultLetters(db: Reader, engagement: EngagementRow): Promise<ResultLetter[]> {
   const report = (await listEngagementReports(db, engagement.id)).find(isReportDecided)
@@ -157,15 +189,29 @@ export async function listResultLetters(db: Reader, engagement: EngagementRow): 
     ({letterId, recipient}) =>
       !letterId && (recipient === archived?.sentTo || recipient.includes(engagement.agencyName)),
   )
-  const agencyIds = new Set([engagement.agencyId, ...[...findings, ...orders].map(({addresseeId}) => addresseeId)])
+  const allAudited = await listAuditedAgencies(db, engagement.id)
+  const agencyIds = new Set([
+    engagement.agencyId,
+    ...allAudited.map(({agencyId}) => agencyId),
+    ...[...findings, ...orders].map(({addresseeId}) => addresseeId),
+  ])
+  const isShared = agencyIds.size > 1 || isAuditRound(await listEngagementAgencies(db, engagement.id))
   return [...agencyIds].map((agencyId) => {
     const isOwn = ({addresseeId}: {addresseeId: string}) => addresseeId === agencyId
-    const own = {findings: findings.filter(isOwn), orders: orders.filter(isOwn)}
+    const audited = allAudited.find((each) => each.agencyId === agencyId)
+    const own = {
+      engagement,
+      agencyId,
+      audited,
+      isShared,
+      findings: findings.filter(isOwn),
+      orders: orders.filter(isOwn),
+    }
     if (agencyId === engagement.agencyId)
-      return {id: engagement.id, engagement, agencyId, agencyName: engagement.agencyName, ...own, entry: firstEntry}
-    const id = firstId(own.findings) || firstId(own.orders)
+      return {id: engagement.id, agencyName: engagement.agencyName, ...own, entry: firstEntry}
+    const id = audited?.id ?? (firstId(own.findings) || firstId(own.orders))
     const agencyName = agencies.get(agencyId)?.name ?? ''
-    return {id, engagement, agencyId, agencyName, ...own, entry: entries.find(({letterId}) => letterId === id)}
+    return {id, agencyName, ...own, entry: entries.find(({letterId}) => letterId === id)}
   })
 }
 
@@ -175,7 +221,7 @@ export async function listResultLetters(db: Reader, engagement: EngagementRow): 
  */
 export async function isReportForSeveralAgencies(db: Reader, engagementId: string): Promise<boolean> {
   const engagement = await engagementById(db, engagementId)
-  return engagement !== undefined && (await listResultLetters(db, engagement)).length > 1
+  return engagement !== undefined && (await listResultLetters(db, engagement)).some(({isShared}) => isShared)
 }
 
 /**
@@ -204,7 +250,7 @@ export async function listUnsentResultLetters(db: Reader, engagement: Engagement
   return letters.length < 2 || isSentToAll ? [] : letters.filter(({entry}) => !entry)
 }
 
-/** Builds a letter's section on control gaps, without those that concern other agencies. */
+/** Builds a letter's section on control gaps. In a round, a gap without a finding may concern any agency and is left out. */
 export async function loadLetterControlGaps(db: Reader, letter: AgencyLetter) {
   const {id} = letter.engagement
   const all = await withAddressees(db, letter.engagement, await listAllEngagementFindings(db, id))
@@ -214,6 +260,6 @@ export async function loadLetterControlGaps(db: Reader, letter: AgencyLetter) {
   return buildControlGapLetterSection(
     {matrix, findings: all},
     pluckIds([...letter.findings, ...dropped]),
-    isFirstAgencyLetter(letter),
+    isFirstAgencyLetter(letter) && !isAuditRound(await listEngagementAgencies(db, id)),
   )
 }

@@ -37,9 +37,11 @@ import {
   resultLetterFormPath,
   resultLetterPrintPath,
 } from './agency-letter.ts'
-import {listEngagementReports} from './report.store.ts'
+import {hasLapsed} from './order.ts'
+import {listDistributions, listEngagementReports} from './report.store.ts'
 import {engagementReportPath, isReportDecided} from './report.ts'
-import {buildReportOrdersSection} from './report-document.ts'
+import {buildReportOrdersSection} from './report-orders.paper.ts'
+import {buildAgencyTestsSection} from './test-results.paper.ts'
 
 /**
  * Finds the distribution entry for sending the report's current version to the audited agency. That entry gives the
@@ -52,12 +54,10 @@ export async function findReportSentToAgency(db: Reader, id: string) {
 
 async function findResultLetter(db: Reader, id: string) {
   const engagement = await findLetterEngagement(db, id)
-  const letters = engagement ? await listResultLetters(db, engagement) : []
-  const letter = letters.find((each) => each.id === id)
-  return letter && {...letter, isShared: letters.length > 1}
+  return engagement && (await listResultLetters(db, engagement)).find((letter) => letter.id === id)
 }
 
-/** Builds an agency's part of the report: its findings with its responses, and its control gaps. */
+/** Builds an agency's part of the report: its test results, its findings with its responses, and its control gaps. */
 async function buildAgencyPart(db: Reader, letter: ResultLetter): Promise<DocumentBlock[]> {
   const {id, responseDueOn} = letter.engagement
   const issued = letter.findings.filter(({issuedOn}) => issuedOn !== null)
@@ -66,6 +66,7 @@ async function buildAgencyPart(db: Reader, letter: ResultLetter): Promise<Docume
     pluckIds(issued).includes(findingId),
   )
   return [
+    ...(letter.audited ? await buildAgencyTestsSection(db, id, letter.agencyId) : []),
     ...issued
       .filter(({state}) => state !== 'withdrawn')
       .flatMap((row) => [
@@ -76,6 +77,18 @@ async function buildAgencyPart(db: Reader, letter: ResultLetter): Promise<Docume
     ...withdrawnFindingBlocks(editions),
     ...(await loadLetterControlGaps(db, letter)),
   ]
+}
+
+/** Cites the agency's result letter on an earlier edition of the report. IDs increase over time. */
+async function formatEarlierLetterReference(db: Reader, letter: ResultLetter, decisionId: string, office: string) {
+  const earlier = (await listDistributions(db, letter.engagement.id)).findLast(
+    ({id, paper, letterId, recipient, letter: number}) =>
+      paper === 'report' &&
+      id < decisionId &&
+      number !== '-' &&
+      (letterId ? letterId === letter.id : recipient === letter.agencyName),
+  )
+  return earlier && `หนังสือ${office} ที่ ${earlier.letter} ลงวันที่ ${formatLongDateOrDash(earlier.sentOn)}`
 }
 
 export const coveringLetterPath = (id: string): string => `${engagementReportPath(id)}/letter`
@@ -98,6 +111,12 @@ const defaultWordingOfPart = `
   {ผลการพิจารณา}
   จึงเรียนมาเพื่อทราบและดำเนินการในส่วนที่เกี่ยวข้อง แล้วรายงานผลพร้อมหลักฐานให้{หน่วยตรวจสอบ}ทราบด้วย`
 
+const defaultWordingWithoutFindings = `
+ตามที่{หน่วยตรวจสอบ}ได้{งานที่ปฏิบัติ} นั้น
+{ผู้พิจารณารายงาน}ได้รับทราบรายงานแล้ว เมื่อวันที่ {วันที่พิจารณา} จึงขอแจ้งผลเฉพาะส่วนที่เกี่ยวข้องกับ{หน่วยรับตรวจ} ดังนี้
+{ผลการพิจารณา}
+จึงเรียนมาเพื่อทราบ`
+
 export const coveringLetter: DocumentTemplate = {
   name: 'report-letter',
   view: 'audit/letter',
@@ -115,9 +134,12 @@ export const coveringLetter: DocumentTemplate = {
     const work = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
     const day = sending?.sentOn ?? deps.clock.today()
     const hasOrders = orders.length > 0
+    const hasFindings = read.findings.some(({state}) => state !== 'withdrawn')
     const {document, wording} = buildBodyFromStandardWording({
       ...(isShared
-        ? {kind: 'report-letter-part', shipped: defaultWordingOfPart}
+        ? hasFindings || orders.some((order) => !hasLapsed(order))
+          ? {kind: 'report-letter-part', shipped: defaultWordingOfPart}
+          : {kind: 'report-letter-no-findings', shipped: defaultWordingWithoutFindings}
         : hasOrders
           ? {kind: 'report-letter-orders', shipped: defaultWordingWithOrders}
           : {kind: 'report-letter', shipped: defaultWordingWithoutOrders}),
@@ -127,12 +149,7 @@ export const coveringLetter: DocumentTemplate = {
           ...(isShared ? await buildAgencyPart(db, read) : []),
           ...(isShared && read.findings.length === 0 ? [textBlock('ไม่มีข้อตรวจพบ')] : []),
           ...(isShared && hasOrders ? [headingBlock('ข้อสั่งการ')] : []),
-          ...(await buildReportOrdersSection(
-            db,
-            {...engagement, agencyId},
-            orders,
-            await listEngagementFindings(db, engagement.id),
-          )),
+          ...(await buildReportOrdersSection(db, agencyId, orders, await listEngagementFindings(db, engagement.id))),
           ...buildLabelledDocumentBlocks(
             hasOrders ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น',
             isShared ? null : report.governorWords,
@@ -157,8 +174,10 @@ export const coveringLetter: DocumentTemplate = {
       day,
       concernedUnits: [agencyId],
     })
+    // Such a letter has no enclosure that would show the report's edition.
+    const isAmendedPart = isShared && report.edition > 1
     const sheet = buildMemorandumModel({
-      title: `แจ้งผลการ${formatAuditWorkPhrase(engagement.title, work)}`,
+      title: `แจ้งผลการ${formatAuditWorkPhrase(engagement.title, work)}${isAmendedPart ? ` (แก้ไข ตามรายงานฉบับที่ ${report.edition})` : ''}`,
       to: await loadAuditeeAddressee(deps, db, read),
       from: names.office,
       letter: sending?.letter ?? null,
@@ -174,7 +193,9 @@ export const coveringLetter: DocumentTemplate = {
       sentTo,
       agencyId,
       enclosed: isShared ? null : enclosed,
-      refers: formatLetterReference(read, names.office),
+      refers:
+        (isAmendedPart && (await formatEarlierLetterReference(db, read, decision.id, names.office))) ||
+        formatLetterReference(read, names.office),
       ...signing.model,
       responsibleUnit: names.unit,
       back: engagementReportPath(engagement.id),

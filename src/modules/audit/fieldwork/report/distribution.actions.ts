@@ -3,11 +3,14 @@ import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {revertFindingsToDraft} from '../../follow-up/finding/draft/draft.actions.ts'
 import {listAllEngagementFindings} from '../../follow-up/finding/finding.store.ts'
+import {syncConcernedAgencies} from '../agency/engagement-agency.actions.ts'
+import {findEngagementAgency} from '../agency/engagement-agency.store.ts'
 import {buildEngagementEventSubject} from '../engagement/authorship.ts'
 import {engagementDateOrder} from '../engagement/engagement.invariants.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import type {DistributionTable, EngagementTable} from '../engagement/tables.ts'
+import {listDocumentRequests} from '../request/document-request.store.ts'
 import {requireTeamMember} from '../team/team.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
 import {
@@ -82,7 +85,7 @@ export const distributionWithdrawal = auditDocumentDistributions.withdrawal({
   async apply(tx, entry, {reason}: ReasonOnlyInput, {deps, parent}) {
     if (findAutomaticDistributionEntry(await listDistributions(tx.db, parent.id), entry.paper)?.id === entry.id)
       throw conflict('auditCorrection.problem.ofStep')
-    if (await withdrawFurtherLetter(tx, parent, entry, reason)) return
+    if (await withdrawFurtherLetter(tx, parent, entry, reason)) return syncConcernedAgencies(tx, parent.id)
     const before = await findReportSentToAgency(tx.db, parent.id)
     await auditDocumentDistributions.remove(tx, entry, 'distribution-withdrawn', {unitId: parent.unitId, reason})
     await archiveLetter(tx, deps, parent, before?.id)
@@ -108,6 +111,14 @@ async function withdrawFurtherLetter(tx: Tx, engagement: EngagementTable, entry:
   const entries = (await listDistributions(tx.db, id)).filter((row) => row.letterId === letterId && row.paper === paper)
   const later = entries.filter((row) => row.id >= entry.id)
   const next = later.findIndex((row) => row.id !== entry.id && row.way === 'letter')
+  if (paper === 'notice' && entries[0]?.id === entry.id) {
+    if (next >= 0) throw conflict('agencyLetter.problem.newDatesSent')
+    const agencyId = (await findEngagementAgency(tx.db, letterId))?.agencyId
+    if (
+      (await listDocumentRequests(tx.db, tx.ability, id)).some((it) => it.agencyId === agencyId && !it.withdrawnReason)
+    )
+      throw conflict('auditCorrection.problem.requested')
+  }
   for (const row of next < 0 ? later : later.slice(0, next))
     await auditDocumentDistributions.remove(tx, row, 'distribution-withdrawn', {unitId, reason})
   return true

@@ -5,6 +5,7 @@ import {can, canSome, type Deps, type Reader, translator} from '#core'
 import {type DispatchSource, listRecipientsByRole, type OutgoingDocument} from '#services/dispatch'
 import {findLastEditionNumber, loadIssuedEnclosure} from '#services/documents'
 import {agencyAuditsPath} from '../../follow-up/auditee/notice.ts'
+import {listAuditedAgencies} from '../agency/engagement-agency.store.ts'
 import {type EngagementRow, engagements, findVisibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath} from '../engagement/engagement.ts'
 import {isTeamMember} from '../team/team.store.ts'
@@ -36,7 +37,7 @@ type MailedDocument = Pick<OutgoingDocument, 'over' | 'help'> & {
 async function listMailedDocuments(db: Reader, row: EngagementRow): Promise<MailedDocument[]> {
   const drafts = await listDraftLetters(db, row)
   const results = await listResultLetters(db, row)
-  const isShared = results.length > 1
+  const isShared = results.some((letter) => letter.isShared)
   const sentLetters = async (letters: AgencyLetter[], paper: IssuedDocumentKind, kind: string) =>
     Array.fromAsync(
       letters.filter(({entry}) => entry),
@@ -49,7 +50,14 @@ async function listMailedDocuments(db: Reader, row: EngagementRow): Promise<Mail
       }),
     )
   const documents: MailedDocument[] = [
-    {paper: 'notice', kind: 'audit-notice', agency: row},
+    ...(await listAuditedAgencies(db, row.id))
+      .filter(({notifiedOn}) => notifiedOn)
+      .map((agency) => ({
+        paper: 'notice' as const,
+        kind: 'audit-notice',
+        agency,
+        ...(agency.id !== row.id && {letterId: agency.id}),
+      })),
     {paper: 'draft-report', kind: 'draft-report', agency: row, over: await mayDraftLetterShowOthers(db, row)},
     ...(await sentLetters(drafts.slice(1), 'draft-report', 'draft-report')),
     {

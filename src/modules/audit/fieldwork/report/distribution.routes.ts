@@ -23,6 +23,7 @@ import {
   withdrawalForm,
 } from '#web'
 import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
+import {withAgencyNamesAsOf} from '../agency/engagement-agency.store.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
@@ -140,7 +141,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await loadInspectableEngagement(ctx, deps)
   const rows = await listDistributions(deps.db, engagement.id)
-  const document = toDocumentView(distributionSheet({engagement, rows}))
+  const document = toDocumentView(distributionSheet({engagement: await withAgencyNamesAsOf(deps.db, engagement), rows}))
   const back = distributionPath(engagement.id)
   await showDocument(ctx, deps, 'audit/finding/sheet', {
     title: 'บัญชีการแจกจ่ายเอกสาร',
@@ -174,9 +175,12 @@ export const proposeLetterRecipients = (usual: readonly string[], {agencyName}: 
  * the copy that the same agency gets as a default recipient.
  */
 async function listWaitingRecipients({db, clock}: Deps, engagement: EngagementRow, paper: IssuedDocumentKind) {
-  const sent = (await listDistributions(db, engagement.id)).filter((row) => row.paper === paper && !row.letterId)
+  // If the first agency of a round is taken out, the notice of the next one is a further letter.
+  const sent = (await listDistributions(db, engagement.id)).filter(
+    (row) => row.paper === paper && (!row.letterId || paper === 'notice'),
+  )
   const [first, ...further] = paper === 'report' ? await listResultLetters(db, engagement) : []
-  const copies = sent.filter(({id}) => further.length === 0 || id !== first?.entry?.id)
+  const copies = sent.filter(({id, letterId}) => !letterId && (further.length === 0 || id !== first?.entry?.id))
   const includes = (rows: DistributionTable[], name: string) => rows.some(({recipient}) => recipient.startsWith(name))
   const waiting = (await readSetting(db, usualRecipientsSettingKey(paper), clock.today())).filter((name) =>
     name === auditeePlaceholder ? !includes(sent, engagement.agencyName) : !includes(copies, name),

@@ -32,14 +32,13 @@ import {
   loadLetterControlGaps,
 } from './agency-letter.ts'
 import {engagementReportPath} from './report.ts'
-
-export const draftLetterPath = (id: string): string => `${engagementReportPath(id)}/draft-letter`
+import {buildAgencyTestsSection} from './test-results.paper.ts'
 
 /**
  * Whether the letter for the draft report can be drafted. This is already possible during fieldwork, because one form
  * both ends fieldwork and records the signed letter.
  */
-export const canPrepareDraftReportLetter = (engagement: EngagementRow): boolean =>
+const canPrepareDraftReportLetter = (engagement: EngagementRow): boolean =>
   !isConsulting(engagement) && !engagement.draftIssuedOn && ['fieldwork', 'draft-report'].includes(engagement.state)
 
 export const isDraftLetterUnsent = (letter: AgencyLetter): boolean =>
@@ -70,7 +69,15 @@ export const draftReportLetter: DocumentTemplate = {
     const to = await loadAuditeeAddressee(deps, db, read)
     const responseDueOn = isFirst ? engagement.responseDueOn : findStatedResponseDueDate(read)
     const gaps = await loadLetterControlGaps(db, read)
-    const {document, wording} = letterBody({...engagement, draftIssuedOn, responseDueOn}, findings, names.unit, gaps)
+    const tests =
+      read.audited?.id === id || isFirst ? await buildAgencyTestsSection(db, engagement.id, read.agencyId) : []
+    const {document, wording} = letterBody(
+      {...engagement, draftIssuedOn, responseDueOn},
+      findings,
+      names.unit,
+      {tests, gaps},
+      isFirst || read.findings.length > 0,
+    )
     const sheet = buildMemorandumModel({
       title: `ร่างรายงานผลการ${formatAuditWorkPhrase(engagement.title)}`,
       document,
@@ -104,9 +111,7 @@ export const draftReportLetter: DocumentTemplate = {
     return {
       record: buildEngagementEventSubject(engagement),
       href: draftLetterPrintPath(letter),
-      signatureForm: isFirstAgencyLetter(letter)
-        ? `${engagementPath(id)}/draft-report`
-        : draftLetterSendingPath(letter),
+      signatureForm: letter.audited ? `${engagementPath(engagement.id)}/draft-report` : draftLetterSendingPath(letter),
       stage: isDraftLetterUnsent(letter) ? 'draft' : 'frozen',
     }
   },
@@ -132,7 +137,8 @@ function letterBody(
   engagement: EngagementRow,
   findings: readonly FindingRow[],
   unitName: string,
-  gaps: DocumentBlock[],
+  {tests, gaps}: Record<'tests' | 'gaps', DocumentBlock[]>,
+  hasDeadline: boolean,
 ) {
   const due = engagement.responseDueOn
   // The response deadline is calculated from the letter's date. An unissued letter has no date yet, so both dates are
@@ -143,9 +149,9 @@ function letterBody(
     unitId: engagement.unitId,
     shipped: defaultWording,
     required: {
-      ข้อตรวจพบ: findings.flatMap(findingBlocks),
+      ข้อตรวจพบ: [...tests, ...findings.flatMap((row) => findingBlocks(row))],
       ผลการประเมินการควบคุม: gaps,
-      กำหนดชี้แจง: deadline ?? '',
+      กำหนดชี้แจง: (hasDeadline && deadline) || '',
     },
     optional: {
       หน่วยตรวจสอบ: unitName,

@@ -1,5 +1,6 @@
 // Calculates how the governor's orders affect the due dates of findings. The follow-up record, the report and the
 // covering letter all use this calculation.
+
 import {type Reader, translator} from '#core'
 import type {Day} from '#thai'
 import {calculateFindingBalance} from '../../follow-up/finding/balance.ts'
@@ -72,7 +73,7 @@ export async function omitSharedComment(db: Reader, {engagementId}: FindingTable
  * - `about` describes those findings.
  * - `day` is the order's due date, or null if it no longer applies because every finding is closed or has a different
  * due date.
- * - `isDone` is true if all the findings were closed after the order was given.
+ * - `isDone` is true if all the findings were closed or withdrawn after the order was given.
  */
 export function addFindingStatusToOrders(
   db: Reader,
@@ -80,7 +81,9 @@ export function addFindingStatusToOrders(
   findings: FindingRow[],
   t = translator('th'),
 ) {
-  return Array.fromAsync(orders, async (order, at) => {
+  return Array.fromAsync(orders, async (order) => {
+    const wasGiven = (steps: FollowUpTable[]) =>
+      steps.some(({kind, words}) => kind === 'ordered' && words.includes(order.what))
     const named = findings.filter(({id}) => order.findings.includes(id))
     const own = await Array.fromAsync(named, async (finding) => {
       const {id, number, dueOn, closedOn} = finding
@@ -96,11 +99,24 @@ export function addFindingStatusToOrders(
         isMoved:
           !closedOn &&
           !orders.some((each) => isOrderAboutFinding(each, finding) && effectiveOrderDueDate(each) === dueOn),
-        isDone: closedOn && steps.some(({kind, words}) => kind === 'ordered' && words.includes(order.what)),
+        isDone: Boolean(closedOn) && wasGiven(steps),
       }
     })
+    for (const {id, number} of order.withdrawnFindings)
+      if (wasGiven(await listEffectiveFollowUps(db, id)))
+        own.push({text: t('report.finding.withdrawn', {number}), isMoved: false, isDone: true})
     const all = (has: (it: (typeof own)[0]) => unknown) => own.length > 0 && own.every(has)
     const day = all((it) => it.isMoved || it.isDone) ? null : effectiveOrderDueDate(order)
-    return {...order, number: at + 1, day, about: own.map(({text}) => text).join(', '), isDone: all((it) => it.isDone)}
+    return {
+      ...order,
+
+      day,
+      about: own.map(({text}) => text).join(', '),
+      isDone: all((it) => it.isDone),
+    }
   })
 }
+
+/** Whether an order concerns only findings that have been withdrawn. */
+export const hasLapsed = ({findings, withdrawnFindings}: ReportOrderRow): boolean =>
+  findings.length === 0 && withdrawnFindings.length > 0

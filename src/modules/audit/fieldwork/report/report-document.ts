@@ -22,21 +22,24 @@ import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.stor
 import {calculateFindingBalance} from '../../follow-up/finding/balance.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {findingAmendmentBlocks, withdrawnFindingBlocks} from '../../follow-up/finding/edition/edition.text.ts'
-import {findingBlocks, formatLongDateOrDash} from '../../follow-up/finding/finding.paper.ts'
+import {findingAmountHeads, formatLongDateOrDash} from '../../follow-up/finding/finding.paper.ts'
 import {type FindingRow, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
-import {findingAmountFieldNames} from '../../follow-up/finding/finding.ts'
+import {findingAmountFieldNames, groupCommonFindings} from '../../follow-up/finding/finding.ts'
+import {commonFindingBlocks, describeFindingGroup} from '../../follow-up/finding/multi-agency/multi-agency.paper.ts'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
 import type {EngagementReportTable} from '../../tables.ts'
-import {engagementById} from '../engagement/engagement.store.ts'
+import {isAgencyAudited, isAuditRound, joinAgencyNames} from '../agency/engagement-agency.ts'
 import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
 import {type EngagementWithRelatedRecords, listTeamMembershipsStartedByDate} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {buildControlGapReportSection} from '../matrix/matrix.paper.ts'
 import {parseStoredSample} from '../paper/sample.ts'
 import {parseAttachedLedgerResults} from '../paper/working-paper.ts'
-import {addFindingStatusToOrders, calculateOrderEffectOnFinding} from './order.ts'
+import {calculateOrderEffectOnFinding} from './order.ts'
 import {listLedgerSamples, listWorkingPaperSamples, type ReportOrderRow} from './report.store.ts'
 import {engagementReportApprovalKey} from './report.ts'
+import {buildReportOrdersSection} from './report-orders.paper.ts'
+import {buildReportTestsSection, buildRoundAgenciesSection} from './test-results.paper.ts'
 
 const t = translator('th')
 
@@ -66,14 +69,16 @@ export async function buildEngagementReportBody(
   on: Day | null,
 ) {
   const {engagement} = file
-  const agency = (await engagementById(db, engagement.id))?.agencyName ?? ''
+  const audited = file.agencies.filter(isAgencyAudited)
+  const agency = joinAgencyNames(audited)
+  const isRound = isAuditRound(file.agencies)
   if (isConsulting(engagement)) return adviceBody(file, agency, report, on)
   const {orders} = report
   const findings = await Array.fromAsync(await listEngagementFindings(db, engagement.id), async (row) => {
     const dueOn = (await calculateOrderEffectOnFinding(db, row, orders, on))?.dueOn ?? row.dueOn
     return {...row, dueOn, isProposedDay: dueOn !== row.dueOn}
   })
-  const proposed = await buildReportOrdersSection(db, engagement, orders, findings)
+  const proposed = await buildReportOrdersSection(db, isRound ? null : engagement.agencyId, orders, findings)
   const payload = await loadLatestResponsesByFinding(db, await listConfirmedResponses(db, engagement.id))
   const editions = await listIssuedFindingEditions(db, engagement.id)
   const time = {responseDueOn: engagement.responseDueOn, final: report.state !== 'draft'}
@@ -90,24 +95,27 @@ export async function buildEngagementReportBody(
         {
           kind: 'facts',
           rows: [
-            {label: 'หน่วยรับตรวจ', value: agency},
+            {label: 'หน่วยรับตรวจ', value: isRound ? `${audited.length} หน่วย ตามตารางด้านล่าง` : agency},
             {label: 'คณะผู้ตรวจสอบ', value: teamNames(file, on)},
-            ...buildFactRows(engagement, report, findings),
+            ...buildFactRows(file, report, findings),
             ...responseSummaryRows(findings, payload, time.final),
           ],
         },
-        ...overviewBlocks(findings),
+        ...(await buildRoundAgenciesSection(db, file)),
+        ...overviewBlocks(findings, isRound),
         ...(engagement.scope ? [headingBlock('ขอบเขต'), ...parseTextIntoBlocks(engagement.scope)] : []),
         ...(await buildReportSamplingSection(db, engagement.id)),
+        ...(await buildReportTestsSection(db, engagement.id)),
         ...objectiveBlocks(file),
         ...conclusionBlocks(file),
       ],
       ข้อตรวจพบ: [
-        ...findings.flatMap((row) => [
-          ...findingBlocks(row),
-          ...findingAmendmentBlocks(editions, row.id),
-          ...agencyResponseBlocks(row, payload.get(row.id), time),
-        ]),
+        ...groupCommonFindings(findings).flatMap((group) =>
+          commonFindingBlocks(group, (row) => [
+            ...findingAmendmentBlocks(editions, row.id),
+            ...agencyResponseBlocks(row, payload.get(row.id), time),
+          ]),
+        ),
         ...totalBlocks(findings.map((row) => ({...row, ...calculateFindingBalance(row)}))),
         ...withdrawnFindingBlocks(editions),
         ...buildControlGapReportSection(file),
@@ -250,15 +258,14 @@ function teamNames(
 }
 
 /** Builds the table of findings that accompanies the executive summary. */
-function overviewBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
-  const rows = findings.map(({number, title, severity}) => [
-    numericCell(String(number)),
-    documentCell(title),
-    documentCell(severity),
-  ])
-  return rows.length === 0
-    ? []
-    : [{kind: 'table', head: [numericCell('ที่'), documentCell('ข้อตรวจพบ'), documentCell('ระดับ')], rows}]
+function overviewBlocks(findings: readonly FindingRow[], isRound: boolean): DocumentBlock[] {
+  const rows = groupCommonFindings(findings).map((group) => {
+    const {title, severity} = describeFindingGroup(group)
+    const agencies = isRound ? [group.map(({agencyName}) => agencyName).join(', ')] : []
+    return [numericCell(String(group[0].number)), ...[title, ...agencies, severity].map(documentCell)]
+  })
+  const head = [numericCell('ที่'), ...['ข้อตรวจพบ', ...(isRound ? ['หน่วยรับตรวจ'] : []), 'ระดับ'].map(documentCell)]
+  return rows.length === 0 ? [] : [{kind: 'table', head, rows}]
 }
 
 const typeAndDateRows = (engagement: EngagementTable) => [
@@ -270,11 +277,18 @@ const typeAndDateRows = (engagement: EngagementTable) => [
   {label: 'แจ้งร่างรายงานเมื่อ', value: formatLongDateOrDash(engagement.draftIssuedOn)},
 ]
 
-const buildFactRows = (engagement: EngagementTable, report: Report, findings: readonly FindingRow[]) => [
+const buildFactRows = (
+  {engagement, agencies}: EngagementWithRelatedRecords,
+  report: Report,
+  findings: readonly FindingRow[],
+) => [
   ...typeAndDateRows(engagement),
   ...[
     ...Map.groupBy(
-      findings.filter(({letterId}) => letterId !== null),
+      // The table of a round's agencies has the dates of their own letters.
+      findings.filter(
+        ({letterId}) => letterId !== null && !agencies.some(({id, isAudited}) => isAudited && id === letterId),
+      ),
       ({letterId}) => letterId,
     ).values(),
   ].map((own) => ({
@@ -282,7 +296,7 @@ const buildFactRows = (engagement: EngagementTable, report: Report, findings: re
     value: formatLongDateOrDash(own[0]?.issuedOn ?? null),
   })),
   ...(report.rating ? [{label: 'ผลการประเมินโดยรวม', value: report.rating}] : []),
-  {label: 'ข้อตรวจพบ', value: `${findings.length} ข้อ`},
+  {label: 'ข้อตรวจพบ', value: `${groupCommonFindings(findings).length} ข้อ`},
 ]
 
 function objectiveBlocks({small}: EngagementWithRelatedRecords): DocumentBlock[] {
@@ -296,13 +310,6 @@ function objectiveBlocks({small}: EngagementWithRelatedRecords): DocumentBlock[]
   ]
 }
 
-const moneyHeads = {
-  damage: 'ความเสียหาย',
-  wronglyPaid: 'จ่ายไม่ถูกต้อง',
-  toReturn: 'ต้องส่งคืน',
-  returned: 'ส่งคืนแล้ว',
-} as const
-
 function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
   // Omit a column if no finding records that amount, so that an unknown amount is not shown as zero.
   const parts = findingAmountFieldNames.filter((part) => findings.some((row) => row[part] !== null))
@@ -312,34 +319,10 @@ function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
     headingBlock('จำนวนเงินรวมทุกข้อตรวจพบ (บาท)'),
     {
       kind: 'table',
-      head: parts.map((part) => numericCell(moneyHeads[part])),
+      head: parts.map((part) => numericCell(findingAmountHeads[part])),
       rows: [sums.map((sum) => numericCell(formatBaht(sum)))],
     },
   ]
-}
-
-/**
- * Builds the report's numbered list of orders for the governor to give. Each order is one paragraph, unless its text
- * has several. If all orders are addressed to the audited agency, the agency's name is left out.
- */
-export async function buildReportOrdersSection(
-  db: Reader,
-  {agencyId}: EngagementTable,
-  orders: ReportOrderRow[],
-  findings: FindingRow[],
-) {
-  const namesAgency = orders.some((order) => order.agencyId !== agencyId)
-  return (await addFindingStatusToOrders(db, orders, findings)).flatMap(
-    ({number, agencyName, what, day, about, isDone}) => {
-      const typed = what.replace(/^(.*)\n(?=\(ผู้รับผิดชอบ)/, '$1 ')
-      const end = [day && `ภายในวันที่ ${formatLongDateOrDash(day)}`, about && `(${about})`].filter(Boolean).join(' ')
-      const whole = [typed, end].join(typed.includes('\n') ? '\n\n' : ' ').trimEnd()
-      return buildLabelledDocumentBlocks(
-        namesAgency ? `ข้อ ${number} ${agencyName}` : `ข้อ ${number}`,
-        isDone ? about : whole,
-      )
-    },
-  )
 }
 
 /**

@@ -8,7 +8,7 @@ import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.stor
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {buildFindingChangedSinceNote} from '../../follow-up/finding/edition/edition.text.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
-import {findingPath} from '../../follow-up/finding/finding.ts'
+import {findingPath, formatFindingNumber} from '../../follow-up/finding/finding.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {addFindingStatusToOrders} from './order.ts'
@@ -30,7 +30,8 @@ async function listLateResponses(db: Reader, {id, reportSubmittedOn}: SubmittedE
 const lateAnswerText = (
   {finding, answer}: Awaited<ReturnType<typeof listLateResponses>>[number],
   t: Translate,
-): string => t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''})
+): string =>
+  t('answer.since', {number: formatFindingNumber(finding, t), stance: answer.stance, day: answer.confirmedOn ?? ''})
 
 /** Lists the amendments and withdrawals of findings that the governor approved after deciding on the report. */
 export const listAmendmentsAfterReport = async (db: Reader, engagementId: string, t: Translate) =>
@@ -91,7 +92,7 @@ export const loadLateResponsePanels: NonNullable<Module['panels']> = async ({db}
     (await engagementById(db, id))
   const t = translator(lang)
   const items = (engagement ? await listLateResponses(db, engagement) : []).map(({finding, answer}) => ({
-    name: t('finding.numbered', {number: finding.number, title: finding.title}),
+    name: t('finding.numbered', {number: formatFindingNumber(finding, t), title: finding.title}),
     response: buildResponseView(answer, {finding, files: new Map()}, t),
   }))
   return items.length === 0 ? [] : [{view: 'audit/report/_late', model: {items}}]

@@ -4,7 +4,12 @@ import {approvedEditionPath} from '#services/documents'
 import {formatDay} from '#thai'
 import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
-import {displayedFindingParts, engagementFindingsPath, findingsPath} from '../../follow-up/finding/finding.ts'
+import {
+  displayedFindingParts,
+  engagementFindingsPath,
+  findingsPath,
+  groupCommonFindings,
+} from '../../follow-up/finding/finding.ts'
 import {buildEngagementFindingRows} from '../../follow-up/finding/finding-list.page.ts'
 import type {ApprovalRequestSummary} from '../../paper-refs.ts'
 import type {EngagementReportTable} from '../../tables.ts'
@@ -19,7 +24,7 @@ import {
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {buildControlGapsView} from '../matrix/matrix-panels.page.ts'
-import {effectiveOrderDueDate} from './order.ts'
+import {effectiveOrderDueDate, hasLapsed} from './order.ts'
 import type {ReportOrderRow} from './report.store.ts'
 import {buildReviewMethodDisclosure, engagementReportPath, isReportDecided} from './report.ts'
 
@@ -77,27 +82,29 @@ export function engagementReportPage(read: EngagementReportPageData, reader: Pag
       read,
       reader,
     ),
-    findingTexts: file.findings
-      .filter(({state}) => state !== 'withdrawn')
-      .map((row) => ({
+    findingTexts: groupCommonFindings(file.findings.filter(({state}) => state !== 'withdrawn')).map(
+      ([row, ...others]) => ({
         name: t('finding.numbered', {number: row.number, title: row.title}),
         parts: displayedFindingParts
-          .filter((part) => row[part])
+          .filter((part) => row[part] && others.every((other) => other[part] === row[part]))
           .map((part) => ({label: t(`finding.field.${part}`), text: row[part]})),
-      })),
+      }),
+    ),
     gaps: buildControlGapsView(file, t, lang),
     allFindings: engagementFindingsPath(engagement.id),
     governorWords: report?.governorWords ?? null,
     ordersTitle: t(`report.orders.${ordersStatus(report)}`),
-    orders: orders.map((order, at) => ({
-      number: at + 1,
+    orders: orders.map((order) => ({
+      number: order.number,
       agency: order.agencyName,
       what: order.what,
-      byWhen: day(effectiveOrderDueDate(order)),
-      recordDay: report?.state === 'ordered' && may('propose') ? `${path}/orders/${order.id}/day` : null,
+      byWhen: hasLapsed(order) ? null : day(effectiveOrderDueDate(order)),
+      recordDay:
+        report?.state === 'ordered' && !hasLapsed(order) && may('propose') ? `${path}/orders/${order.id}/day` : null,
       about: order.findingNumbers
         ? t('report.order.about', {numbers: order.findingNumbers})
-        : t('report.order.aboutNone'),
+        : order.withdrawnFindings.map(({number}) => t('report.finding.withdrawn', {number})).join(', ') ||
+          t('report.order.aboutNone'),
       edit: edits && report ? `${path}/orders/${order.id}/edit` : null,
       removal:
         edits && report

@@ -1,6 +1,6 @@
 // Routes for an engagement's report: its page and printouts, and the forms that edit its text and orders and submit it.
 
-import {type Action, can, type Deps, type Translate, translator} from '#core'
+import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import {
   findRequestApproval,
@@ -10,7 +10,6 @@ import {
 } from '#services/approvals'
 import {
   type DocumentNote,
-  findLastEditionNumber,
   showApprovedDocument,
   showDraftDocument,
   showIssuedDocument,
@@ -30,10 +29,7 @@ import {
   translatorFor,
 } from '#web'
 import {agenciesById, agencyOptions, listAuditableAgencies} from '../../agencies.ts'
-import {ledgerFindingTexts} from '../../analytics/analysis/ledger-finding.texts.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
-import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
-import {buildFindingChangedSinceNote} from '../../follow-up/finding/edition/edition.text.ts'
 import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
 import {findingName} from '../../follow-up/finding/finding.page.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
@@ -48,10 +44,6 @@ import {isConsulting} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
 import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {loadInspectableEngagement} from '../team/finding-access.ts'
-import {listDraftLetters, listResultLetters} from './agency-letter.ts'
-import {coveringLetter} from './covering-letter.paper.ts'
-import {distributionPath} from './distribution.ts'
-import {draftReportLetter, isDraftLetterUnsent} from './draft-letter.page.ts'
 import {recordGovernorDueDate} from './order.actions.ts'
 import {
   discardReportRevision,
@@ -72,7 +64,7 @@ import {engagementReportApproval, engagementReportMemo} from './report.paper.ts'
 import {listEngagementReports} from './report.store.ts'
 import {buildUnsavedReport, listDraftOrders, orderTexts, reportTexts, resolveReport} from './report.texts.ts'
 import {draftOrderFromFinding, engagementReportPath, isOrderAboutFinding, isReportDecided} from './report.ts'
-import {listChangesSinceDecision, listChangesSinceReport} from './report-since.page.ts'
+import {listChangesSinceReport} from './report-since.page.ts'
 
 const reportRoute = engagementReportPath(':id')
 
@@ -87,8 +79,6 @@ function requireDraft({report, atReport}: EngagementWithReport): void {
 export function engagementReportRoutes(router: Routes, deps: Deps): void {
   router.get(reportRoute, (ctx) => showReport(ctx, deps))
   router.get(`${reportRoute}/print`, (ctx) => showPrint(ctx, deps))
-  router.get(`${reportRoute}/draft-letter`, (ctx) => showLetter(ctx, deps))
-  router.get(`${reportRoute}/letter`, (ctx) => showCoveringLetter(ctx, deps))
 
   const form = formGroup(router, deps, {
     messages: 'report',
@@ -240,7 +230,7 @@ async function loadWithOrder(ctx: Ctx, deps: Deps, action: Action<'Engagement'> 
 async function findingChoices({db}: Deps, engagementId: string, t: Translate) {
   const options = (await listEngagementFindings(db, engagementId)).map((row) => ({
     value: row.id,
-    label: findingName(row, t),
+    label: row.commonId ? `${findingName(row, t)} · ${row.agencyName}` : findingName(row, t),
   }))
   return options.length > 0 ? {options} : null
 }
@@ -323,42 +313,4 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const {model} = await buildMemoToGovernor(deps, deps.db, content, {day, back, signerName})
   if (!isSuccessfulDecisionState(approvalRequest.state)) return showDraftDocument(ctx, deps, 'audit/print', model)
   await showApprovedDocument(ctx, deps, 'audit/print', model, await findRequestApproval(deps.db, approvalRequest))
-}
-
-async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
-  const engagement = await loadInspectableEngagement(ctx, deps)
-  const {about = engagement.id} = parseQueryParams(ctx)
-  const letter = orNotFound((await listDraftLetters(deps.db, engagement)).find(({id}) => id === about))
-  const t = translatorFor(ctx)
-  const since: DocumentNote[] = (await listIssuedFindingEditions(deps.db, engagement.id))
-    .filter(({findingId}) => letter.findings.some(({id}) => id === findingId))
-    .map((each) => buildFindingChangedSinceNote(each, t))
-  const drafting = isDraftLetterUnsent(letter)
-  if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', engagement.id)))
-  if (drafting) since.push(...(await listChangedSourceNotes(ctx, deps, ledgerFindingTexts, letter.findings)))
-  await showIssuedDocument(ctx, deps, draftReportLetter, about, {since, drafting})
-}
-
-async function showCoveringLetter(ctx: Ctx, deps: Deps): Promise<void> {
-  const engagement = await loadInspectableEngagement(ctx, deps)
-  const {id} = engagement
-  const {about = id} = parseQueryParams(ctx)
-  const letters = await listResultLetters(deps.db, engagement)
-  const letter = letters.find((each) => each.id === about)
-  if (!letter && about !== id) throw notFound()
-  const t = translatorFor(ctx)
-  const drafting = !letter?.entry
-  // The notes for the signer are printed. They cover all agencies, and a letter to one of several has its own changes.
-  const printed = drafting && letters.length < 2 ? await listChangesSinceDecision(deps.db, id, translator('th')) : []
-  const since = (await listChangesSinceDecision(deps.db, id, t)).map((note, at): DocumentNote => {
-    const forSigner = printed[at]?.text
-    return forSigner ? {...note, forSigner} : note
-  })
-  const comment = (await listEngagementReports(deps.db, id)).find(isReportDecided)?.governorWords
-  if (drafting && comment && letters.length > 1)
-    since.push({text: t('agencyLetter.commentOmitted'), href: `${engagementReportPath(id)}#orders`})
-  if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', id)))
-  if (drafting || (await findLastEditionNumber(deps.db, coveringLetter.name, about)) === 0)
-    since.push({text: t(drafting ? 'coveringLetter.unsent' : 'coveringLetter.notArchived'), href: distributionPath(id)})
-  await showIssuedDocument(ctx, deps, coveringLetter, about, {drafting, since})
 }

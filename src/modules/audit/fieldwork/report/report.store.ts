@@ -4,6 +4,7 @@ import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import {sampleKinds} from '../../analytics/analysis/analysis.ts'
 import type {EngagementReportTable, ProposedAgencyOrderTable} from '../../tables.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
+import {numberOrders} from './report.ts'
 
 export const engagementReports = withEvents('engagementReport', {
   subject: 'Engagement',
@@ -59,6 +60,10 @@ export type ReportOrderRow = ProposedAgencyOrderTable & {
   agencyName: string
   findings: string[]
   findingNumbers: string | null
+  withdrawnFindings: {id: string; number: number}[]
+  /** Set if the order concerns only one agency's part of a common finding. */
+  commonId: string | null
+  number: number
 }
 
 /**
@@ -77,13 +82,22 @@ export async function listReportOrders(db: Reader, reportId: string): Promise<Re
     .orderBy('reportOrder.id')
     .execute()
   const ids: string[] = rows.flatMap(({findingIds}) => readJson(findingIds ?? '[]'))
-  const numbered = db.selectFrom('finding').select(['id', 'number']).where('state', '<>', 'withdrawn').orderBy('number')
+  const numbered = db.selectFrom('finding').select(['id', 'number', 'state', 'commonId']).orderBy('number')
   const named = ids.length > 0 ? await numbered.where('id', 'in', ids).execute() : []
-  return rows.map((row) => {
-    const {agencyClosedOn: _, ...rest} = withAgencyName(row)
-    const own = named.filter(({id}) => row.findingIds?.includes(id))
-    return {...rest, findings: own.map(({id}) => id), findingNumbers: own.map(({number}) => number).join(', ') || null}
-  })
+  return numberOrders(
+    rows.map((row) => {
+      const {agencyClosedOn: _, ...rest} = withAgencyName(row)
+      const all = named.filter(({id}) => row.findingIds?.includes(id))
+      const own = all.filter(({state}) => state !== 'withdrawn')
+      return {
+        ...rest,
+        findings: own.map(({id}) => id),
+        findingNumbers: own.map(({number}) => number).join(', ') || null,
+        withdrawnFindings: all.filter(({state}) => state === 'withdrawn').map(({id, number}) => ({id, number})),
+        commonId: all.length === 1 ? (all[0]?.commonId ?? null) : null,
+      }
+    }),
+  )
 }
 
 export const auditDocumentDistributions = withEvents('distribution', {
@@ -106,7 +120,7 @@ export const listDistributions = (db: Reader, engagementId: string): Promise<Dis
 export const listReportDistributions = async (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
   (await listDistributions(db, engagementId)).filter(({paper}) => paper === 'report' || paper === 'follow-up-report')
 
-/** Finds the engagement of the finding or order under whose ID a letter is archived. */
+/** Finds the engagement of the agency, finding or order under whose ID a letter is archived. */
 export async function findLetterEngagementId(db: Reader, id: string): Promise<string | null | undefined> {
   const ofOrder = db
     .selectFrom('reportOrder')
@@ -114,5 +128,6 @@ export async function findLetterEngagementId(db: Reader, id: string): Promise<st
     .select('engagementReport.engagementId')
     .where('reportOrder.id', '=', id)
   const ofFinding = db.selectFrom('finding').select('engagementId').where('id', '=', id)
-  return ((await ofFinding.executeTakeFirst()) ?? (await ofOrder.executeTakeFirst()))?.engagementId
+  const ofAgency = db.selectFrom('engagementAgency').select('engagementId').where('id', '=', id)
+  return (await ofFinding.unionAll(ofOrder).unionAll(ofAgency).executeTakeFirst())?.engagementId
 }

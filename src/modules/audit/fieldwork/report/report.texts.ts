@@ -1,4 +1,5 @@
 // A draft report's summary and orders follow its findings until somebody edits them or the report is submitted.
+
 import {hasChangedFields, type Reader, type Tx} from '#core'
 import {defineProposedTexts} from '#services/proposed-texts'
 import {type Day, formatDay} from '#thai'
@@ -11,7 +12,7 @@ import {engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {listReportOrders, ordersOnAuditReports, type ReportOrderRow} from './report.store.ts'
-import {draftOrderFromFinding, engagementReportPath, proposeReportSummary} from './report.ts'
+import {draftOrderFromFinding, engagementReportPath, numberOrders, proposeReportSummary} from './report.ts'
 
 export const reportTexts = defineProposedTexts({
   name: 'audit.report',
@@ -91,7 +92,7 @@ export async function resolveReport(
   if (report.state !== 'draft') return {...report, orders: await listReportOrders(db, report.id)}
   const {summary} = await reportTexts.resolve(null, db, report)
   const orders = await Array.fromAsync(await listDraftOrders(db, report, today), (order) => resolveOrder(db, order))
-  return {...report, summary: summary ?? report.summary, orders: orders.filter(({what}) => what !== '')}
+  return {...report, summary: summary ?? report.summary, orders: numberOrders(orders.filter(({what}) => what !== ''))}
 }
 
 /**

@@ -1,6 +1,7 @@
 // Rules for an engagement's report: how orders relate to findings, and how the report discloses who reviewed the work.
 
 import type {Day} from '#thai'
+import {groupCommonFindings} from '../../follow-up/finding/finding.ts'
 import type {FindingResponseTable, FindingTable} from '../../follow-up/finding/tables.ts'
 import type {EngagementReportTable, ProposedAgencyOrderTable} from '../../tables.ts'
 import {engagementPath} from '../engagement/engagement.ts'
@@ -13,22 +14,36 @@ export const engagementReportPath = (engagementId: string): string => `${engagem
 
 /**
  * Drafts an order in Thai from a finding's recommendation. The responsible person comes from the agency's response, if
- * it names anyone. The due date is the finding's or, if that has passed, the response's.
+ * it names anyone. An order on a common finding names nobody, so that it is the same for all agencies. The due date is the finding's or, if that has passed, the response's.
  */
 export function draftOrderFromFinding(finding: FindingTable, response: FindingResponseTable | null, today: Day) {
   return {
     agencyId: finding.agencyId,
     findings: [finding.id],
-    what: `${finding.recommendation}\n(ผู้รับผิดชอบ: ${response?.owner ?? finding.owner})`,
+    what: `${finding.recommendation}${finding.commonId ? '' : `\n(ผู้รับผิดชอบ: ${response?.owner ?? finding.owner})`}`,
     byWhen: [finding.dueOn, response?.actionDueOn].find((day) => day && day >= today) ?? null,
   }
 }
 
 /** Proposes a report's summary in Thai, from the titles of its findings. */
-export const proposeReportSummary = (findings: readonly Pick<FindingTable, 'number' | 'title'>[]): string =>
-  findings.length === 0
-    ? 'ไม่มีข้อตรวจพบ'
-    : [`มีข้อตรวจพบ ${findings.length} เรื่อง ดังนี้`, ...findings.map(({number, title}) => `${number}. ${title}`)].join('\n')
+export function proposeReportSummary(
+  findings: readonly Pick<FindingTable, 'id' | 'commonId' | 'number' | 'title'>[],
+): string {
+  const lines = groupCommonFindings(findings).map(
+    ([{number, title}, ...others]) =>
+      `${number}. ${title}${others.length > 0 ? ` (พบที่หน่วยรับตรวจ ${others.length + 1} หน่วย)` : ''}`,
+  )
+  return lines.length === 0 ? 'ไม่มีข้อตรวจพบ' : [`มีข้อตรวจพบ ${lines.length} เรื่อง ดังนี้`, ...lines].join('\n')
+}
+
+type OrderToNumber = Pick<ProposedAgencyOrderTable, 'id' | 'what' | 'byWhen'> & {commonId: string | null}
+
+/** Numbers a report's orders from 1. Orders on one common finding share a number, if their text and due date are the same. */
+export function numberOrders<Order extends OrderToNumber>(orders: readonly Order[]) {
+  const keyOf = ({id, commonId, what, byWhen}: Order) => (commonId ? JSON.stringify([commonId, what, byWhen]) : id)
+  const distinct = [...new Set(orders.map(keyOf))]
+  return orders.map((order) => ({...order, number: distinct.indexOf(keyOf(order)) + 1}))
+}
 
 /**
  * Whether an order concerns a finding. An order that names no findings concerns the findings whose recommendation it

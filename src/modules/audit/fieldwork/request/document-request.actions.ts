@@ -1,9 +1,10 @@
-import {assertVersionUnchanged, type ReasonOnlyInput, type Tx} from '#core'
+import {assertVersionUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
 import {type AttachResult, attachUploads} from '#services/files'
 import {removeScans} from '#services/signatures'
 import type {Upload} from '#web'
 import type {MistakenFileRemovalInput} from '../../wrong-files-form.ts'
+import {listAuditedAgencies} from '../agency/engagement-agency.store.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
@@ -26,22 +27,27 @@ async function lockEngagementForRequests(tx: Tx, engagementId: string): Promise<
   return engagement
 }
 
+/** Documents are requested from the audited agencies that have been notified. */
+export const listRequestableAgencies = async (db: Reader, engagementId: string) =>
+  (await listAuditedAgencies(db, engagementId)).filter(({notifiedOn}) => notifiedOn)
+
 /**
- * Creates one document request for each line of `what`.
+ * Creates one document request for each line of `what`. In a round, each agency of `agencyIds` gets all of them.
  * @returns the number of requests
  */
 export async function requestDocuments(tx: Tx, engagementId: string, params: DocumentRequestsInput): Promise<number> {
-  const {agencyId, unitId, provinceId} = await lockEngagementForRequests(tx, engagementId)
-  const {what, letter, askedOn, dueOn} = params
+  const {unitId, provinceId} = await lockEngagementForRequests(tx, engagementId)
+  const {what, letter, askedOn, dueOn, agencyIds = []} = params
   if (askedOn > tx.today) throw invalidField('askedOn', 'audit.problem.notYet')
-  const lines = splitRequestLines(what)
-  const shared = {letter, askedOn, dueOn, agencyId, engagementId, unitId, provinceId}
-  await documentRequests.addAll(
-    tx,
-    lines.map((line) => ({what: line, ...shared})),
-    'asked',
+  const notified = await listRequestableAgencies(tx.db, engagementId)
+  const agencies = notified.filter(({agencyId}) => notified.length === 1 || agencyIds.includes(agencyId))
+  if (agencies.length === 0) throw invalidField('agencyIds', 'form.required')
+  const shared = {letter, askedOn, dueOn, engagementId, unitId, provinceId}
+  const rows = agencies.flatMap(({agencyId}) =>
+    splitRequestLines(what).map((line) => ({what: line, agencyId, ...shared})),
   )
-  return lines.length
+  await documentRequests.addAll(tx, rows, 'asked')
+  return rows.length
 }
 
 /**

@@ -1,6 +1,6 @@
 import type {Problem} from '#lib'
 import {field, type Input, type VersionedInput} from '#web'
-import {buildFieldError, requiredText} from '#web/fields'
+import {buildFieldError, optionalCheckboxValuesSchema, requiredText} from '#web/fields'
 import {splitRequestLines} from './document-request.ts'
 
 /** How many documents can be requested at once. */
@@ -8,6 +8,7 @@ const maxLines = 50
 const maxLineLength = 1000
 
 export const documentRequestFields = {
+  agencyIds: field.custom({kind: 'checkboxes', label: 'audit.agency'}, optionalCheckboxValuesSchema()),
   what: field.custom(
     {kind: 'textarea', label: 'auditee.askForm.what', help: 'auditee.askForm.whatHelp', rows: 8},
     requiredText(maxLines * maxLineLength),
@@ -16,7 +17,7 @@ export const documentRequestFields = {
   askedOn: field.actDay({label: 'auditee.askForm.askedOn'}),
   dueOn: field.plannedDay({label: 'auditee.askForm.dueOn'}),
 }
-export type DocumentRequestsInput = Input<typeof documentRequestFields>
+export type DocumentRequestsInput = Omit<Input<typeof documentRequestFields>, 'agencyIds'> & {agencyIds?: string[]}
 
 export function validateDocumentRequests({what, askedOn, dueOn}: Partial<DocumentRequestsInput>): Problem[] {
   const lines = splitRequestLines(what ?? '')

@@ -4,7 +4,7 @@ import {lineChatMessagePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
 import {type PageViewerContext, pageHead} from '#web'
 import {agencyRequestPath} from '../../follow-up/auditee/notice.ts'
-import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {type EngagementRow, formatEngagementAgencies} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 import {documentRequestStatus, documentRequestStatusTones, documentRequestsPath} from './document-request.ts'
@@ -23,7 +23,7 @@ export const documentRequestCrumbs = ({id, title}: Pick<EngagementRow, 'id' | 't
 
 type ListRead = {
   engagement: EngagementRow
-  rows: DocumentRequestTable[]
+  rows: (DocumentRequestTable & {agencyName: string})[]
   files: ReadonlyMap<string, FileView[]>
   /**
    * `ask` is true if the user may request documents. `notNotified` is true if requests are blocked because the agency
@@ -45,6 +45,7 @@ export function documentRequestsPage({engagement, rows, files, may}: ListRead, {
       return {
         id: row.id,
         what: row.what,
+        agency: rows.some(({agencyId}) => agencyId !== engagement.agencyId) ? row.agencyName : null,
         letter: row.letter,
         askedOn: row.askedOn,
         dueOn: row.dueOn,
@@ -69,7 +70,12 @@ export function documentRequestsPage({engagement, rows, files, may}: ListRead, {
   const late = open.filter((row) => stateOf(row) === 'late').length
   return {
     ...pageHead(t('auditee.request.title'), ...documentRequestCrumbs(engagement, t)),
-    lead: t('auditee.request.lead', {agency: engagement.agencyName, count: rows.length, open: open.length, late}),
+    lead: t('auditee.request.lead', {
+      agency: [...new Set(rows.map(({agencyName}) => agencyName))].join(', ') || formatEngagementAgencies(engagement),
+      count: rows.length,
+      open: open.length,
+      late,
+    }),
     notNotified: may.notNotified ? t('auditee.problem.notNotified') : null,
     ask: may.ask ? `${path}/new` : null,
     items,

@@ -3,6 +3,7 @@ import {conflict, forbidden, notFound, pluckIds} from '#lib'
 import {filesOfRecord, listFileViewsByRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, getPageViewerContext, type Routes, withdrawalForm} from '#web'
+import {agenciesById} from '../../agencies.ts'
 import {buildMistakenFileRemovalForm} from '../../wrong-files-form.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
@@ -11,6 +12,7 @@ import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {
   deliveryWithdrawal,
   documentRequestWithdrawal,
+  listRequestableAgencies,
   recordDelivery,
   removeDeliveredFiles,
   requestDocuments,
@@ -57,11 +59,21 @@ export function documentRequestRoutes(router: Routes, deps: Deps): void {
         })
     },
     fields: documentRequestFields,
-    values(row) {
-      requireRunning(row)
-      return {askedOn: deps.clock.today()}
+    async widgets({id}) {
+      const options = (await listRequestableAgencies(deps.db, id)).map((it) => ({
+        value: it.agencyId,
+        label: it.agencyName,
+      }))
+      return {agencyIds: options.length > 1 ? {options} : null}
     },
-    lead: (row) => ({agency: row.agencyName}),
+    async values(row) {
+      requireRunning(row)
+      const agencyIds = (await listRequestableAgencies(deps.db, row.id)).map(({agencyId}) => agencyId)
+      return {askedOn: deps.clock.today(), agencyIds}
+    },
+    lead: async ({id}) => ({
+      agency: (await listRequestableAgencies(deps.db, id)).map((it) => it.agencyName).join(', '),
+    }),
     check: validateDocumentRequests,
     run: (tx, {id}, input) => requestDocuments(tx, id, input),
     flash: (count) => ({key: 'auditee.said.asked', values: {count}}),
@@ -135,5 +147,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const ask = mayAsk(ctx, engagement) && !isEngagementClosedOrCancelled(engagement)
   const notNotified = engagement.notifiedOn === null
   const may = {ask: ask && !notNotified, notNotified}
-  return documentRequestsPage({engagement, rows, files, may}, reader)
+  const known = await agenciesById(deps.db)
+  const named = rows.map((row) => ({...row, agencyName: known.get(row.agencyId)?.name ?? ''}))
+  return documentRequestsPage({engagement, rows: named, files, may}, reader)
 }

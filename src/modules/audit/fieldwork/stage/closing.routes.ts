@@ -22,16 +22,35 @@ import {
 } from '../../follow-up/finding/follow-up/follow-up.fields.ts'
 import {hasAgencyEvidence} from '../../follow-up/finding/follow-up/follow-up.store.ts'
 import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {
+  adaptLetterBatch,
+  buildLetterBatchGrid,
+  buildLetterBatchLinks,
+  buildLetterBatchWidgets,
+  describeRecordedLetters,
+  letterBatchFields,
+  listLetterBatchQuestions,
+  numberLetters,
+  validateLetterBatch,
+} from '../../letter-batch.ts'
 import {lockEngagementForTeam} from '../engagement/engagement.actions.ts'
 import {isReportSent} from '../engagement/gates.ts'
 import {closeEngagement} from '../engagement/step.actions.ts'
-import {isFirstAgencyLetter, listUnsentResultLetters, resultLetterSendingPath} from '../report/agency-letter.ts'
+import {sendFurtherResultLetter} from '../report/agency-letter.actions.ts'
+import {
+  isFirstAgencyLetter,
+  listUnsentResultLetters,
+  resultLetterPrintPath,
+  resultLetterSendingPath,
+} from '../report/agency-letter.ts'
 import {coveringLetter, coveringLetterPath} from '../report/covering-letter.paper.ts'
 import {recordDistribution} from '../report/distribution.actions.ts'
 import {proposeLetterRecipients, resolveUsualRecipients} from '../report/distribution.routes.ts'
-import {distributionPath, usualRecipientsSettingKey} from '../report/distribution.ts'
+import {auditeePlaceholder, distributionPath, usualRecipientsSettingKey} from '../report/distribution.ts'
 import {distributionFields} from '../report/report.fields.ts'
-import {engagementReportPath} from '../report/report.ts'
+import {listEngagementReports} from '../report/report.store.ts'
+import {engagementReportPath, isReportDecided} from '../report/report.ts'
+import {listResultLetterBatch} from '../report/round-letters.actions.ts'
 import {currentEngagementVersion, runActionsCollectingErrors} from './compose.ts'
 import {buildFindingFormSections, withLatestResponses} from './finding-sections.ts'
 import {
@@ -68,7 +87,13 @@ const fields = {
   letter: field.asRemovableField(distributionFields.letter),
   sentOn: field.asRemovableField(distributionFields.sentOn),
   way: field.asRemovableField(distributionFields.way),
-  ...signedOriginalFields,
+  ...letterBatchFields,
+  copiesLetter: field.text(120, {
+    label: 'letterBatch.field.copies',
+    width: 'medium',
+    optional: true,
+    neededWhen: 'letterBatch.needed.copies',
+  }),
   verdicts: repeatFieldsPerRecord(verdictFields),
   onDay: field.asRemovableField(field.actDay({label: 'stage.field.verifiedOn'})),
   close: field.checkbox({help: true}),
@@ -88,8 +113,11 @@ async function load(read: EngagementForStageForm, deps: Deps) {
     })
   const unsent = await listUnsentResultLetters(deps.db, engagement)
   const isSent = isReportSent(file) && !unsent.some(isFirstAgencyLetter)
+  const letters = isSent ? [] : await listResultLetterBatch(deps.db, engagement)
+  const recipients = await readSetting(deps.db, usualRecipientsSettingKey('report'), deps.clock.today())
+  // The table of a round's letters lists the agencies.
   const usual = resolveUsualRecipients(
-    await readSetting(deps.db, usualRecipientsSettingKey('report'), deps.clock.today()),
+    recipients.filter((name) => letters.length < 2 || name !== auditeePlaceholder),
     engagement,
   )
   return {
@@ -97,6 +125,7 @@ async function load(read: EngagementForStageForm, deps: Deps) {
     findings,
     isSent,
     unsent,
+    letters: letters.length > 1 ? letters : [],
     usual,
     version: calculateCombinedVersion(engagement.version, isSent, findings),
   }
@@ -107,7 +136,9 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
   createEngagementStageForms(router, deps)('closing', {
     ...stageFormRoute(deps, 'closing', 'follow-up', load),
     fields,
-    adapt: ({findings, isSent}) => ({
+    adapt: ({findings, isSent, letters}) => ({
+      ...adaptLetterBatch(letters),
+      ...(letters.length === 0 && {copiesLetter: null}),
       verdicts: repeatFieldsPerRecord(verdictFields, findings),
       ...(isSent && {
         others: null,
@@ -120,8 +151,10 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
       }),
       ...(findings.length === 0 && {onDay: null}),
     }),
-    widgets: ({findings, isSent, usual, leads}) => ({
-      recipients: isSent || usual.length === 0 ? null : {options: buildOfficeDefinedOptions(usual), optional: false},
+    widgets: ({findings, isSent, usual, leads, letters}) => ({
+      ...buildLetterBatchWidgets(letters),
+      recipients:
+        isSent || usual.length === 0 ? null : {options: buildOfficeDefinedOptions(usual), optional: letters.length > 0},
       close: leads ? {} : null,
       ...flattenRowValues(findings, (finding) => ({
         returned: finding.toReturn === null ? null : {},
@@ -143,7 +176,16 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
     }),
     version: (read) => read.version,
     ...sectionedFormView((read: Loaded, t) => buildSections(deps, read, t)),
-    check: ({sentOn, onDay, verdicts = []}, {findings}) => [
+    questions: ({letters}, input) =>
+      listLetterBatchQuestions(deps.db, coveringLetter.name, letters, input, input.sentOn),
+    check: ({sentOn, onDay, verdicts = [], ...input}, {findings, letters}) => [
+      ...validateLetterBatch(letters, input),
+      ...(letters.length > 0 && input.copiesLetter === null && (input.recipients?.length || input.others)
+        ? [buildFieldError('copiesLetter', 'form.required')]
+        : []),
+      ...(numberLetters(letters, input).some(({number}) => number === input.copiesLetter)
+        ? [buildFieldError('copiesLetter', 'letterBatch.problem.taken')]
+        : []),
       ...validateNoFutureDates({sentOn, onDay}, today()),
       ...verdicts.flatMap((verdict) => validateVerdict(getRecordForFormRow(findings, verdict.key), verdict)),
     ],
@@ -151,6 +193,7 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
       day: 'sentOn',
       number: 'letter',
       subjectId: ({engagement}) => engagement.id,
+      batch: ({letters}) => letters,
       signing: async ({engagement, isSent}) =>
         isSent ? undefined : (await coveringLetter.draw(deps, deps.db, engagement.id))?.signing,
     }),
@@ -159,7 +202,8 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
       assertCombinedVersionUnchanged(read, version)
       return sendAndClose(tx, deps, read, input)
     },
-    flash: (isClosed) => (isClosed ? 'engagement.said.closed' : 'stage.form.closing.said'),
+    flash: ({isClosed, sent}) =>
+      isClosed ? 'engagement.said.closed' : describeRecordedLetters(sent, 'stage.form.closing.said'),
   })
 }
 
@@ -178,17 +222,42 @@ function validateVerdict({id, needsFile}: Finding, {outcome, words, returned, re
 /**
  * Records that the audit report was sent, and saves the outcome of each finding. If requested, also closes the
  * engagement, provided that all findings are verified.
- * @returns whether the engagement was closed
+ * @returns whether the engagement was closed, and the letters of a round that were recorded
  */
-async function sendAndClose(tx: Tx, deps: Deps, {engagement, findings, isSent}: Loaded, input: Input<typeof fields>) {
+async function sendAndClose(
+  tx: Tx,
+  deps: Deps,
+  {engagement, findings, isSent, letters}: Loaded,
+  input: Input<typeof fields>,
+) {
   const {letter, sentOn, way, verdicts, onDay} = input
   const {id} = await lockEngagementForTeam(tx, engagement.id, engagement.version)
   const closes = input.close && verdicts.every(({outcome}) => outcome === 'verified')
   if (isSent && !closes && verdicts.every(({outcome}) => outcome === 'later'))
     throw invalidField('', 'stage.problem.nothingToSave')
+  const sent = numberLetters(letters, input)
   await runActionsCollectingErrors(async (attempt) => {
-    if (letter && sentOn && way)
-      await attempt(() => recordDistribution(tx, deps, id, 'report', {...input, letter, sentOn, way}))
+    if (letter && sentOn && way) {
+      const first = sent.find(({isRequired}) => isRequired)
+      const own = first && {letter: first.number, ...first.signed, recipients: [first.agencyName], others: null}
+      await attempt(() => recordDistribution(tx, deps, id, 'report', {...input, letter, sentOn, way, ...own}))
+      // The whole report goes to the other recipients, so they cannot share the letter of an agency.
+      const {recipients, others, copiesLetter} = input
+      if (first && copiesLetter)
+        await attempt(() =>
+          recordDistribution(tx, deps, id, 'report', {recipients, others, letter: copiesLetter, sentOn, way}),
+        )
+      for (const further of sent.filter((each) => each !== first))
+        await attempt(
+          () =>
+            sendFurtherResultLetter(tx, deps, id, further.id, {
+              ...further.signed,
+              letter: further.number,
+              onDay: sentOn,
+            }),
+          (name) => (name === 'onDay' ? 'sentOn' : name),
+        )
+    }
     for (const verdict of verdicts)
       await attempt(
         () => applyVerdict(tx, getRecordForFormRow(findings, verdict.key), verdict, onDay ?? tx.today),
@@ -196,7 +265,7 @@ async function sendAndClose(tx: Tx, deps: Deps, {engagement, findings, isSent}: 
       )
   })
   if (closes) await closeEngagement(tx, id, {onDay: tx.today, version: await currentEngagementVersion(tx, id)})
-  return closes
+  return {isClosed: closes, sent}
 }
 
 async function applyVerdict(
@@ -227,20 +296,30 @@ function progressNote({verifiedOn, percent}: Finding, t: Translate): string {
   return percent === null ? t('stage.note.noProgress') : t('stage.note.progress', {percent})
 }
 
-async function buildSections(deps: Deps, {engagement, findings, leads, unsent}: Loaded, t: Translate) {
-  const further = unsent.filter((letter) => !isFirstAgencyLetter(letter))
+async function buildSections(deps: Deps, {engagement, findings, leads, unsent, letters}: Loaded, t: Translate) {
+  const further = unsent.filter((letter) => !isFirstAgencyLetter(letter) && !letters.some(({id}) => id === letter.id))
   const agencies = further.map(({agencyName}) => agencyName).join(', ')
+  const report = (await listEngagementReports(deps.db, engagement.id)).find(isReportDecided)
   const shown = {parts: ['recommendation'], pathOf: findingPath} as const
   const noted = findings.map((finding) => ({...finding, note: progressNote(finding, t)}))
   return [
     {
       title: t('stage.section.sending'),
       note: agencies ? t('agencyLetter.problem.resultsUnsent', {agencies}) : null,
-      fields: Object.keys({...distributionFields, ...signedOriginalFields}),
+      texts: [{label: t('letterBatch.comment'), text: letters.length > 0 ? (report?.governorWords ?? null) : null}],
+      fields:
+        letters.length > 0
+          ? ['letter', 'sentOn', 'way', ...Object.keys(signedOriginalFields)]
+          : Object.keys({...distributionFields, ...signedOriginalFields}),
+      grid: buildLetterBatchGrid(letters, t),
       links: [
         {label: t('stage.link.report'), href: engagementReportPath(engagement.id)},
-        {label: t('coveringLetter.print'), href: coveringLetterPath(engagement.id)},
-        ...buildDraftDocumentLinks(t, coveringLetter.name, engagement.id),
+        ...(letters.length > 1
+          ? buildLetterBatchLinks(t, coveringLetter.name, letters, resultLetterPrintPath)
+          : [
+              {label: t('coveringLetter.print'), href: coveringLetterPath(engagement.id)},
+              ...buildDraftDocumentLinks(t, coveringLetter.name, engagement.id),
+            ]),
         ...further.map((letter) => ({
           label: t('agencyLetter.link.recordTo', {agency: letter.agencyName}),
           href: resultLetterSendingPath(letter),
@@ -248,6 +327,7 @@ async function buildSections(deps: Deps, {engagement, findings, leads, unsent}: 
         {label: t('distribution.title'), href: distributionPath(engagement.id)},
       ],
     },
+    ...(letters.length > 0 ? [{title: t('letterBatch.copies'), fields: ['recipients', 'others', 'copiesLetter']}] : []),
     ...(await buildFindingFormSections(deps, noted, shown, t)),
     {
       title: t('engagement.form.closure.title'),

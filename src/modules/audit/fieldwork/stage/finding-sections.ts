@@ -7,7 +7,11 @@ import type {displayedFindingParts} from '../../follow-up/finding/finding.ts'
 import type {FindingResponseTable, FindingTable} from '../../follow-up/finding/tables.ts'
 import type {StageFormSection} from './stage-form.ts'
 
-export type FindingWithResponse = FindingTable & {response: FindingResponseTable | null; note?: string}
+export type FindingWithResponse = FindingTable & {
+  response: FindingResponseTable | null
+  note?: string
+  agencyName?: string
+}
 
 type SectionOptions = {parts: readonly (typeof displayedFindingParts)[number][]; pathOf(id: string): string}
 
@@ -19,9 +23,12 @@ export async function buildFindingFormSections(
 ) {
   const responseIds = findings.flatMap(({response}) => response?.id ?? [])
   const files = await listFileViewsByRecord(deps, responseFilesSubject, responseIds, t)
+  const namesAgencies = new Set(findings.map(({agencyId}) => agencyId)).size > 1
   return findings.map(
     (finding): StageFormSection => ({
-      title: t('stage.finding', {number: finding.number, title: finding.title}),
+      title: [t('stage.finding', {number: finding.number, title: finding.title}), namesAgencies && finding.agencyName]
+        .filter(Boolean)
+        .join(' · '),
       fields: [finding.id],
       note: finding.note ?? null,
       texts: parts.map((part) => ({label: t(`finding.field.${part}`), text: finding[part]})),

@@ -1,9 +1,11 @@
 // Chooses the main button on an engagement's page, which leads to the most useful next step for this user.
+
 import {can} from '#core'
 import type {Day} from '#thai'
 import type {PageViewerContextWithActor} from '#web'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {awaitsAgencyResponse} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {isAuditRound} from '../agency/engagement-agency.ts'
 import {type EngagementBlocker, engagementPath, isConsulting, nextEngagementState} from '../engagement/engagement.ts'
 import {
   hasAuditMeetingOfKind,
@@ -14,6 +16,7 @@ import {
 } from '../engagement/gates.ts'
 import {type EngagementWithRelatedRecords, listEngagementApprovalRequests} from '../engagement/read-engagement.ts'
 import type {EngagementState} from '../engagement/tables.ts'
+import {countMissingAgencyResults} from '../paper/agency-results.ts'
 import {listOpenProcedures} from '../programme/procedure.ts'
 import {canWorkOnEngagement} from '../programme/programme-loaders.ts'
 import {programmePreparerIds, programmeState} from '../programme/programme-review.ts'
@@ -32,9 +35,11 @@ const blockersResolvedByStep: Record<string, string[]> = {
   procedure: ['noProcedures', 'programmeNotReviewed'],
   programmeReview: ['programmeNotReviewed'],
   results: ['proceduresOpen'],
+  grid: ['proceduresOpen', 'resultsMissing', 'papersUnsigned'],
   paperReview: ['papersUnreviewed'],
   wrapUp: ['papersUnreviewed'],
   agencyLetter: ['lettersMissing', 'findingsOpen', 'notDistributed', ...reportBlocks],
+  responseLetters: ['responsesMissing', ...reportBlocks],
   responseAndReport: reportBlocks,
   reporting: reportBlocks,
   decision: ['reportNotDecided'],
@@ -83,16 +88,21 @@ function fieldworkSteps(file: EngagementWithRelatedRecords, context: StepContext
   const draft = papers.find(({state, preparerId}) => state === 'draft' && preparerId === actor.accountId)
   const incomplete = findings.find(isFindingIncomplete)
   const canEnd = leads && listEngagementBlockers('draft-report', withPapersReviewed(file, toReview), today).length === 0
+  const isRound = isAuditRound(file.agencies)
+  const isGridOpen =
+    isRound && (listOpenProcedures(file).length + countMissingAgencyResults(file) > 0 || Boolean(draft?.agencyResults))
   const review = stepIf(toReview.length, 'paperReview', 'paper-reviews')
   return [
     ...programmeSteps(file, context),
+    ...stepIf(isGridOpen, 'grid', 'grid'),
     ...(canEnd ? [] : review),
     ...stepIf(withNotes, 'paperNotes', `papers/${withNotes?.id}`),
-    ...stepIf(draft, 'paperDraft', `papers/${draft?.id}/edit`),
-    ...stepIf(listOpenProcedures(file).length, 'results', 'results'),
+    ...stepIf(!isGridOpen && draft, 'paperDraft', `papers/${draft?.id}/edit`),
+    ...stepIf(!isRound && listOpenProcedures(file).length, 'results', 'results'),
     ...stepIf(incomplete, 'findingDraft', `${findingPath(incomplete?.id ?? '')}/edit`),
     ...(canEnd ? [{name: 'wrapUp', path: 'wrap-up'}, ...review] : []),
-    {name: 'finding', path: 'findings/new'},
+    ...stepIf(isRound && !isGridOpen, 'grid', 'grid'),
+    {name: 'finding', path: isRound ? 'findings/common' : 'findings/new'},
   ]
 }
 
@@ -104,13 +114,17 @@ const letterSteps = (findings: EngagementWithRelatedRecords['findings']): Step[]
     'distribution#draft-report',
   )
 
-function responseSteps({engagement, findings}: EngagementWithRelatedRecords, {today}: StepContext): Step[] {
-  const unanswered = findings.filter(({state, agencyId}) => state === 'issued' && agencyId === engagement.agencyId)
-  const waits = unanswered.some((it) => awaitsAgencyResponse(it, it.answerDueOn ?? engagement.responseDueOn, today))
+function responseSteps({engagement, findings, agencies}: EngagementWithRelatedRecords, {today}: StepContext): Step[] {
+  const issued = findings.filter(({state}) => state === 'issued')
+  const waiting = issued.filter((it) => awaitsAgencyResponse(it, it.answerDueOn ?? engagement.responseDueOn, today))
+  // The reporting form records one letter, so the other agencies' letters come first.
+  const awaitsSeveral =
+    isAuditRound(agencies) && waiting.length > 0 && new Set(issued.map(({agencyId}) => agencyId)).size > 1
   return [
     ...letterSteps(findings),
-    {name: waits ? 'responseAndReport' : 'reporting', path: 'reporting'},
-    ...stepIf(unanswered.length, 'responseLetter', 'response-letter'),
+    ...stepIf(awaitsSeveral, 'responseLetters', '#agencies'),
+    {name: waiting.length > 0 && !awaitsSeveral ? 'responseAndReport' : 'reporting', path: 'reporting'},
+    ...stepIf(issued.length > 0 && !awaitsSeveral, 'responseLetter', 'response-letter'),
   ]
 }
 
@@ -120,7 +134,7 @@ function preparationSteps(file: EngagementWithRelatedRecords, context: StepConte
   return [
     ...stepIf(context.makeRoom, 'makeRoom', context.makeRoom ?? ''),
     ...stepIf(context.leads, 'preparation', 'preparation'),
-    ...stepIf(context.leads && isPrepared, 'noticeDraft', 'notice/print'),
+    ...stepIf(context.leads && isPrepared, 'noticeDraft', `notice/print${isAuditRound(file.agencies) ? '?all' : ''}`),
     ...(isPrepared && !isConsulting(file.engagement) ? programmeSteps(file, context) : []),
   ]
 }
@@ -161,7 +175,7 @@ export function suggestNextEngagementStep(
   if (!main) return null
   const linkTo = ({name, path}: Step) => ({
     label: t(`stage.next.${name}.label`),
-    href: path.startsWith('/') ? path : `${engagementPath(engagement.id)}/${path}`,
+    href: path.startsWith('/') ? path : `${engagementPath(engagement.id)}${path.startsWith('#') ? '' : '/'}${path}`,
   })
   return {
     main: linkTo(main),

@@ -1,7 +1,9 @@
 // The part of a form in which a reviewer reads and signs several working papers at once.
+
 import {can, type Deps, type Translate, type Tx} from '#core'
 import {type Ctx, field, type Input} from '#web'
 import type {EngagementWorkingPaper} from '../engagement/engagement-file.store.ts'
+import {withAgencyResultsText} from '../paper/agency-results.ts'
 import {loadWorkingPaperReviewParams} from '../paper/paper-review.ts'
 import {reviewWorkingPaper} from '../paper/paper-sign-off.actions.ts'
 import {selfReviewChecklistField} from '../paper/working-paper.fields.ts'
@@ -66,7 +68,10 @@ export const buildPaperReviewSections = (papers: ReviewablePapers, t: Translate)
         day: paper.preparedOn ?? '',
       },
     ),
-    texts: workingPaperTextFields.map((part) => ({label: t(`paper.${part}`), text: paper[part]})),
+    texts: workingPaperTextFields.map((part) => ({
+      label: t(`paper.${part}`),
+      text: withAgencyResultsText(paper)[part],
+    })),
     links: [
       ...paper.evidence
         .filter(({replacedById}) => replacedById === null)

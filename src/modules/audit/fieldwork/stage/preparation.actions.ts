@@ -1,17 +1,20 @@
 import type {Deps, Tx} from '#core'
 import {invalidField, Refusal} from '#lib'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
-import {signedOriginalFields} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
 import {field, type Input} from '#web'
 import {optionalCheckboxValuesSchema, optionalText} from '#web/fields'
+import {letterBatchFields} from '../../letter-batch.ts'
 import {scheduleAuditor} from '../../planning/schedule/slot.actions.ts'
 import type {SlotPlacement, SlotWarning} from '../../planning/schedule/slot.ts'
-import {countSpanWorkingDays} from '../../planning/schedule/working-time.ts'
+import {countSpanWorkingDays, enclosingSpan} from '../../planning/schedule/working-time.ts'
+import {saveVisits} from '../agency/engagement-agency.actions.ts'
+import {findVisitSpan} from '../agency/engagement-agency.ts'
+import {recordAuditNotices} from '../agency/notices.actions.ts'
+import {toVisitDates, visitFields} from '../agency/visit-dates.fields.ts'
 import {addObjective, planEngagement} from '../engagement/engagement.actions.ts'
 import {engagementPlanFields} from '../engagement/engagement.fields.ts'
 import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
-import {issueAuditNotice} from '../engagement/step.actions.ts'
 import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
 import {assignTeamMember, changeTeamLead} from '../team/team.actions.ts'
 import {listTeamMemberships} from '../team/team.store.ts'
@@ -28,6 +31,7 @@ export const teamAndScopeFields = {
   toDay: field.date(forNotice),
   accept: field.custom({kind: 'checkboxes', help: true}, optionalCheckboxValuesSchema()),
   reason: field.withSchema(field.textarea(2000, {rows: 2}), optionalText(2000)),
+  ...visitFields,
   ...engagementPlanFields,
 }
 
@@ -37,7 +41,7 @@ export const preparationFields = {
   notify: field.checkbox({help: true}),
   letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forNotice}),
   onDay: field.actDay({label: 'engagement.form.notice.day', ...forNotice}),
-  ...signedOriginalFields,
+  ...letterBatchFields,
 }
 type Preparation = Input<typeof teamAndScopeFields> & Partial<Input<typeof preparationFields>>
 
@@ -57,21 +61,28 @@ export const hasScheduledDaysFrom = (
   day: string,
 ): boolean => slot.some(({who, toDay}) => who === officialId && (toDay ?? '') >= day)
 
+/** Returns the typed dates of the audit. A round that has none takes them from its first and last visit. */
+export function findTeamPeriod(
+  {fromDay, toDay, visits = []}: Partial<Input<typeof teamAndScopeFields>>,
+  slots: readonly unknown[],
+) {
+  const spans =
+    fromDay || toDay || slots.length > 0 ? [] : visits.flatMap((it) => findVisitSpan(toVisitDates(it)) ?? [])
+  return enclosingSpan(spans) ?? {fromDay, toDay}
+}
+
 /**
- * Saves the team, its audit dates and the scope, and issues the notice to the agency if `notify` is ticked.
+ * Saves the team, its audit dates and the scope, and issues the notices if `notify` is ticked.
+ * @returns the notices with their numbers
  * @throws Refusal from the underlying actions; an invalid refusal carries the schedule's `warnings` in its detail
  */
-export function prepareEngagement(
-  tx: Tx,
-  deps: Deps,
-  file: EngagementWithRelatedRecords,
-  input: Preparation,
-): Promise<void> {
+export async function prepareEngagement(tx: Tx, deps: Deps, file: EngagementWithRelatedRecords, input: Preparation) {
   const {id, version, personDays: planned} = file.engagement
-  const {scope, criteria, risks, objective, fromDay, toDay, notify, letter, onDay} = input
-  const {signer = null, scan = null, signerChanges = null} = input
+  const {scope, criteria, risks, objective, notify, letter, onDay} = input
+  const {fromDay, toDay} = findTeamPeriod(input, file.small.slot)
+  let notices: {number: string}[] = []
   const warnings: TeamWarning[] = []
-  return runActionsCollectingErrors(
+  await runActionsCollectingErrors(
     async (attempt) => {
       await planEngagement(tx, id, {scope, criteria, risks, version})
       if (objective) await addObjective(tx, id, {objective})
@@ -93,21 +104,21 @@ export function prepareEngagement(
             (name) => (name in preparationFields ? name : 'team'),
           )
       }
+      await saveVisits(tx, file.engagement, input.visits)
       if (!notify || !letter || !onDay) return
-      await attempt(async () =>
-        issueAuditNotice(tx, deps, id, {
+      await attempt(async () => {
+        notices = await recordAuditNotices(tx, deps, id, {
+          ...input,
           onDay,
           letter,
-          signer,
-          scan,
-          signerChanges,
           version: await currentEngagementVersion(tx, id),
-        }),
-      )
+        })
+      })
       await activateProgrammeIfReady(tx, {id})
     },
     {warnings},
   )
+  return notices
 }
 
 /** @returns the officials who are on the team afterwards */

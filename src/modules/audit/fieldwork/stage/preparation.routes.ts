@@ -6,14 +6,29 @@ import {forbidden, notFound} from '#lib'
 import {signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {type Ctx, field, formGroup, idParam, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
+import {agenciesById} from '../../agencies.ts'
+import {
+  adaptLetterBatch,
+  buildLetterBatchGrid,
+  buildLetterBatchLinks,
+  buildLetterBatchWidgets,
+  describeRecordedLetters,
+  listLetterBatchQuestions,
+  validateLetterBatch,
+} from '../../letter-batch.ts'
 import {loadAuditLetterSigning} from '../../letter-signing.ts'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
+import {listPlanItemAgencyIds} from '../../planning/plan/annual-audit-plan.ts'
 import {listEngagementsByLineage} from '../../planning/plan/carry-over.store.ts'
 import {createHasAuditorsCheck} from '../../set-up.ts'
+import {isAgencyAudited} from '../agency/engagement-agency.ts'
+import {listUnsentNotices} from '../agency/notices.actions.ts'
+import {askAboutNoticeDates} from '../agency/notices.routes.ts'
+import {adaptVisitFields, readVisitValues, toVisitDates} from '../agency/visit-dates.fields.ts'
 import {openPlannedEngagement} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
-import {auditNoticeLetter, buildAuditNoticeDateWarnings} from '../engagement/notice.page.ts'
+import {auditNoticeLetter, noticePrintPath} from '../engagement/notice.page.ts'
 import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {programmePath} from '../programme/procedure.ts'
 import {buildDueDatesWarning} from '../programme/programme.page.ts'
@@ -32,7 +47,6 @@ import {
 import {
   askAboutUnsavedTexts,
   assertCombinedVersionUnchanged,
-  buildDraftDocumentLinks,
   calculateCombinedVersion,
   createEngagementStageForms,
   loadEngagementForStageForm,
@@ -42,6 +56,7 @@ import {
   validateSignedOriginal,
 } from './stage-form.ts'
 import {
+  askAboutRound,
   buildTeamAndScopeSections,
   buildTeamAndScopeWidgets,
   loadTeamAndScope,
@@ -64,7 +79,15 @@ async function loadPlanItem(ctx: Ctx, deps: Deps) {
   const {what: title, kind, agencyId, personDays, objective} = found.item
   const unopened = {id: '', number: 1_000_000, state: 'planned', startedOn: null} as const
   const audit = {...unopened, planItemId, unitId, fiscalYear, title, kind, agencyId, personDays}
-  return {...(await loadTeamAndScope(ctx, deps, audit)), planItemId, objective}
+  const agencyIds = listPlanItemAgencyIds(found.item)
+  const known = await agenciesById(deps.db)
+  const agencies = agencyIds.map((id) => ({
+    agencyId: id,
+    agencyName: known.get(id)?.name ?? '',
+    fromDay: null,
+    toDay: null,
+  }))
+  return {...(await loadTeamAndScope(ctx, deps, {...audit, agencyIds}, agencies)), planItemId, objective}
 }
 
 function planItemRoutes(router: Routes, deps: Deps): void {
@@ -80,6 +103,7 @@ function planItemRoutes(router: Routes, deps: Deps): void {
     },
     requireOpen: createHasAuditorsCheck(deps),
     fields: teamAndScopeFields,
+    adapt: ({agencies}) => adaptVisitFields(agencies),
     widgets: (read, t, _, state) => buildTeamAndScopeWidgets(read, state, t),
     suggest: (read, ctx) => suggestTeamAndScope(ctx, deps, read),
     lead: ({audit}) => ({title: audit.title}),
@@ -87,6 +111,7 @@ function planItemRoutes(router: Routes, deps: Deps): void {
       buildTeamAndScopeSections(read, [read.objective], t),
     ),
     check: validateTeamAndDays,
+    questions: async (read, input) => askAboutRound(read, input),
     async run(tx, {planItemId}, input) {
       const engagement = await engagements.locked(tx, await openPlannedEngagement(tx, planItemId), null)
       await prepareEngagement(tx, deps, await readEngagementWithRelatedRecords(tx.db, engagement, tx.today), input)
@@ -103,6 +128,7 @@ async function load(ctx: Ctx, deps: Deps) {
   const {engagement, file} = await loadEngagementForStageForm(ctx, deps, 'lead')
   const today = deps.clock.today()
   const members = currentAndFutureMembers(file, today)
+  const agencies = file.agencies.filter(isAgencyAudited)
   // A self-check has a checklist, and therefore only its own form.
   const approves =
     programmeState(file) === 'submitted' &&
@@ -111,11 +137,13 @@ async function load(ctx: Ctx, deps: Deps) {
       ctx.state.caller.actor.accountId,
     ) === 'colleague'
   return {
-    ...(await loadTeamAndScope(ctx, deps, engagement, members, file.small.slot)),
+    ...(await loadTeamAndScope(ctx, deps, engagement, agencies, members, file.small.slot)),
     ...{engagement, file, approves},
+    letters: listUnsentNotices(engagement, agencies),
     version: calculateCombinedVersion(
       engagement.version,
       members,
+      agencies,
       file.small.slot,
       approves && programmeFingerprint(file),
     ),
@@ -132,10 +160,15 @@ function engagementRoutes(router: Routes, deps: Deps): void {
       return createHasAuditorsCheck(deps)(read, ctx)
     },
     fields: {...preparationFields, approve: field.checkbox({help: true}), affirm: independenceCheckbox},
-    adapt: ({file}) => (file.small.objective.length > 0 ? {objective: null} : {}),
+    adapt: ({file, agencies, letters}) => ({
+      ...(file.small.objective.length > 0 && {objective: null}),
+      ...adaptVisitFields(agencies),
+      ...adaptLetterBatch(letters),
+    }),
     widgets: async (read, t, ctx, state) => ({
       ...buildTeamAndScopeWidgets(read, state, t),
       ...dayWidgets(read, today()),
+      ...buildLetterBatchWidgets(read.letters),
       approve: read.approves ? {} : null,
       affirm:
         read.approves &&
@@ -143,7 +176,7 @@ function engagementRoutes(router: Routes, deps: Deps): void {
           ? {}
           : null,
     }),
-    values: ({engagement}) => engagement,
+    values: ({engagement, agencies}) => ({...engagement, ...readVisitValues(agencies)}),
     suggest: async (read, ctx) => ({...(await suggestTeamAndScope(ctx, deps, read)), notify: true, onDay: today()}),
     version: (read) => read.version,
     ...sectionedFormView(buildSections),
@@ -153,6 +186,7 @@ function engagementRoutes(router: Routes, deps: Deps): void {
         input.notify && input[name] === null ? buildFieldError(name, 'form.required') : [],
       ),
       ...validateSignedOriginal(input, input.notify),
+      ...validateLetterBatch(read.letters, input, input.notify),
       ...validateNoFutureDates({onDay: input.onDay}, today()),
     ],
     part: signedDocumentPart<Loaded>(deps, auditNoticeLetter, {
@@ -160,23 +194,31 @@ function engagementRoutes(router: Routes, deps: Deps): void {
       number: 'letter',
       onlyIf: 'notify',
       subjectId: ({engagement}) => engagement.id,
+      batch: ({letters}) => letters,
       signing: ({engagement}) => loadAuditLetterSigning(deps, deps.db, engagement),
     }),
-    questions: async ({file}, {notify, letter, onDay, fromDay}) =>
-      notify && onDay
-        ? buildAuditNoticeDateWarnings([...file.small.slot, {fromDay}], onDay)
-        : askAboutUnsavedTexts([letter]),
+    async questions(read, input) {
+      const {notify, letter, onDay, fromDay, visits} = input
+      if (!notify || !onDay) return [...askAboutRound(read, input), ...askAboutUnsavedTexts([letter])]
+      const visited = visits.length > 0 ? visits.map(toVisitDates) : read.agencies
+      return [
+        ...askAboutRound(read, input),
+        ...askAboutNoticeDates(visited, [...read.file.small.slot, {fromDay}], onDay),
+        ...(await listLetterBatchQuestions(deps.db, auditNoticeLetter.name, read.letters, input, onDay)),
+      ]
+    },
     async run(tx, read, {approve, affirm, ...input}, {version}) {
       requireEngagementState(read, 'planned')
       assertCombinedVersionUnchanged(read, version)
       const {engagement, file} = read
-      await prepareEngagement(tx, deps, file, input)
+      const notices = await prepareEngagement(tx, deps, file, input)
       if (affirm) await affirmIndependence(tx, engagement.id)
       if (approve)
         await reviewProgramme(tx, engagement.id, {note: null, checks: [], content: programmeFingerprint(file)})
-      return input.notify
+      return notices
     },
-    flash: (isNotified) => (isNotified ? 'engagement.said.notified' : 'stage.form.preparation.said'),
+    flash: (notices) =>
+      describeRecordedLetters(notices, notices.length > 0 ? 'engagement.said.notified' : 'stage.form.preparation.said'),
   })
 }
 
@@ -188,8 +230,7 @@ function dayWidgets({file: {small}, auditors}: Loaded, today: string) {
 }
 
 function buildSections(read: Loaded, t: Translate) {
-  const {engagement, file, approves} = read
-  const printPath = `${engagementPath(engagement.id)}/notice/print`
+  const {file, approves, letters} = read
   return [
     ...buildTeamAndScopeSections(
       read,
@@ -199,7 +240,8 @@ function buildSections(read: Loaded, t: Translate) {
     {
       title: t('stage.section.notice'),
       fields: ['notify', 'letter', 'onDay', ...Object.keys(signedOriginalFields)],
-      links: buildDraftDocumentLinks(t, auditNoticeLetter.name, engagement.id, printPath),
+      links: buildLetterBatchLinks(t, auditNoticeLetter.name, letters, noticePrintPath),
+      grid: buildLetterBatchGrid(letters, t),
     },
     ...(approves ? [buildProgrammeSection(read, t)] : explainMissingApproval(read, t)),
   ]

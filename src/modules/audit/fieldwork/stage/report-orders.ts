@@ -9,7 +9,7 @@ import {removeReportOrder, saveOrderProposedInReport} from '../report/report.act
 import {reportOrderFields} from '../report/report.fields.ts'
 import {listDistributions} from '../report/report.store.ts'
 import {listDraftOrders, orderTexts, reportTexts, resolveOrder} from '../report/report.texts.ts'
-import {isOrderAboutFinding} from '../report/report.ts'
+import {isOrderAboutFinding, numberOrders} from '../report/report.ts'
 import type {ErrorCollectingActionRunner} from './compose.ts'
 import {getRecordForFormRow} from './stage-form.ts'
 
@@ -50,12 +50,22 @@ export async function loadOrderRows(
     writtenDay: null,
   }
   const proposed = await resolve(
-    unordered.map(({id, number, agencyId}) => ({
-      ...{...empty, id, number, position: number, agencyId},
+    unordered.map(({id, number, agencyId, commonId}) => ({
+      ...{...empty, id, number, position: number, agencyId, commonId},
       ...{findings: [id], findingIds: JSON.stringify([id]), isStored: false},
     })),
   )
-  return [...stored.map((row, at) => ({...row, number: at + 1, isStored: true})), ...proposed]
+  const rows = [...stored.map((row) => ({...row, isStored: true})), ...proposed]
+  const numbers = numberOrders(rows.map(({shown}) => shown)).map(({number}) => number)
+  // The same order on a common finding is one row, which is saved for each of its agencies.
+  return [...Map.groupBy(rows.entries(), ([at, {isStored}]) => `${numbers[at]} ${isStored}`).values()].flatMap(
+    (same) => {
+      const [[at, row] = [], ...others] = same
+      if (at === undefined || !row) return []
+      const number = row.isStored ? (numbers[at] ?? 0) : row.number
+      return {...row, number, siblings: others.map(([, sibling]) => sibling)}
+    },
+  )
 }
 
 type OrderRow = Awaited<ReturnType<typeof loadOrderRows>>[number]
@@ -88,11 +98,17 @@ type TypedOrder = Input<typeof orderRowFields> & {key: string}
  * Selects an order's answers from those of the form. The agency's letter on the same form may change the order's
  * proposals. Its typist has seen that letter, so an edited text is kept, and any other takes the new proposal.
  */
-async function selectAnswers(tx: Tx, order: OrderRow, typed: TypedOrder, sent: ProposalAnswers, hasLetter: boolean) {
+async function selectAnswers(
+  tx: Tx,
+  order: OrderRow['siblings'][number],
+  typed: TypedOrder,
+  sent: ProposalAnswers,
+  hasLetter: boolean,
+) {
   const toLines = (value: unknown) => String(value ?? '').replaceAll('\r\n', '\n')
   const answers = (await orderTexts.read(null, tx.db, order)).map(({part, proposal, difference}) => {
     const choice = toLines(Reflect.get(typed, part)) === toLines(proposal) ? 'take' : 'keep'
-    return [part, hasLetter && !difference ? {choice} : (sent[rowField(part, order.id)] ?? {})]
+    return [part, hasLetter && !difference ? {choice} : (sent[rowField(part, typed.key)] ?? {})]
   })
   return Object.fromEntries(answers) as ProposalAnswers
 }
@@ -107,20 +123,23 @@ export async function prepareOrderRows(
   typed: readonly TypedOrder[],
   {answers, answeredIds}: {answers: ProposalAnswers; answeredIds: readonly string[]},
 ) {
-  const rows = await Array.fromAsync(typed, async (row) => {
-    const order = getRecordForFormRow(orders, row.key)
+  const targets = typed.flatMap((row) => {
+    const first = getRecordForFormRow(orders, row.key)
+    return [first, ...first.siblings].map((order) => ({...row, order}))
+  })
+  const rows = await Array.fromAsync(targets, async ({order, ...row}) => {
     const hasLetter = order.findings.some((id) => answeredIds.includes(id))
     return {...row, order, own: await selectAnswers(tx, order, row, answers, hasLetter)}
   })
   return async (attempt: ErrorCollectingActionRunner) => {
     for (const {key, what, byWhen, order, own} of rows) {
-      const {engagementId, agencyId, findings, isStored, shown} = order
-      if (what === null && isStored) await removeReportOrder(tx, engagementId, key)
+      const {id, engagementId, agencyId, findings, isStored, shown} = order
+      if (what === null && isStored) await removeReportOrder(tx, engagementId, id)
       const isSame = isStored && what === shown.what && byWhen === shown.byWhen
       if (what === null || (isSame && !Object.values(own).some(({choice}) => choice))) continue
       await attempt(
         () =>
-          saveOrderProposedInReport(tx, engagementId, {agencyId, findings, what, byWhen}, isStored ? key : null, own),
+          saveOrderProposedInReport(tx, engagementId, {agencyId, findings, what, byWhen}, isStored ? id : null, own),
         (name) => rowField(name in orderRowFields ? name : 'what', key),
       )
     }

@@ -1,5 +1,6 @@
 // The combined form for the agency's letter, the replies to its objections, the conclusions, the report with its orders,
 // and its submission.
+
 import {can, type Deps, type Translate, type Tx} from '#core'
 import {buildSubmitForApprovalForm} from '#services/approvals'
 import {readProposalAnswers} from '#services/proposed-texts'
@@ -7,12 +8,14 @@ import {readSetting} from '#services/settings'
 import {createSignerWidgets} from '#services/signatures'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
+import {agenciesById} from '../../agencies.ts'
 import {replyToAgencyResponse} from '../../follow-up/finding/answer/answer.actions.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {awaitsAuditorReply} from '../../follow-up/finding/answer/answer.ts'
 import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {awaitsAgencyResponse, isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {isAuditRound, responseLetterPath} from '../agency/engagement-agency.ts'
 import {changeObjective, concludeEngagement} from '../engagement/engagement.actions.ts'
 import {listEngagementObjectives} from '../engagement/engagement.store.ts'
 import {proposeEngagementReport, saveEngagementReport} from '../report/report.actions.ts'
@@ -26,7 +29,7 @@ import {buildFindingFormSections, withLatestResponses} from './finding-sections.
 import {listRemainingBlockers} from './next-step.page.ts'
 import {createReportProposals, loadOrderRows, orderRowFields, prepareOrderRows} from './report-orders.ts'
 import {
-  listUnansweredFindings,
+  listUnansweredByAgency,
   optionalLetterFields,
   optionalLetterRowFields,
   recordOptionalLetter,
@@ -79,15 +82,21 @@ async function load({engagement, file, leads}: EngagementForStageForm, deps: Dep
   const today = deps.clock.today()
   const [report] = await listEngagementReports(deps.db, engagement.id)
   const objectives = withNumbers(await listEngagementObjectives(deps.db, engagement.id))
+  const known = await agenciesById(deps.db)
   const findings = withLatestResponses(
-    file.findings.filter(isFindingInFollowUp),
+    file.findings.filter(isFindingInFollowUp).map((it) => ({...it, agencyName: known.get(it.agencyId)?.name ?? ''})),
     await listConfirmedResponses(deps.db, engagement.id),
   )
   const draft = report ?? buildUnsavedReport(engagement)
   const orders = await loadOrderRows(deps, draft, findings)
   const stored = orders.filter(({isStored}) => isStored)
   const recordsLetters = can(ctx.state.caller.ability, 'follow-up', 'Finding', engagement)
-  const unanswered = recordsLetters ? listUnansweredFindings(file) : []
+  const awaited = recordsLetters ? await listUnansweredByAgency(deps.db, file) : []
+  // The form takes one letter: the last that is outstanding, or else that of an audit's only audited agency.
+  const sender = awaited.find(
+    ({agencyId}) => awaited.length === 1 || (agencyId === engagement.agencyId && !isAuditRound(file.agencies)),
+  )
+  const unanswered = sender?.findings ?? []
   // The form can record the letter, so the missing responses do not block it.
   const answered = file.findings.map((it) => (unanswered.includes(it) ? {...it, state: 'responded' as const} : it))
   const blocks = listRemainingBlockers('reporting', {...file, findings: answered}, today)
@@ -102,6 +111,8 @@ async function load({engagement, file, leads}: EngagementForStageForm, deps: Dep
     orders,
     blocks,
     unanswered,
+    sender,
+    awaited,
     awaitsLetter: unanswered.some((it) => awaitsAgencyResponse(it, it.answerDueOn ?? engagement.responseDueOn, today)),
     proposes: leads && blocks.length === 0,
     version: calculateCombinedVersion(
@@ -238,14 +249,22 @@ async function saveConclusionsAndReplies(tx: Tx, read: Loaded, input: Input<type
 }
 
 async function buildSections(deps: Deps, read: Loaded, t: Translate) {
-  const {engagement, report, findings, stored, objectives, blocks, proposes, unanswered} = read
+  const {engagement, report, findings, stored, objectives, blocks, proposes, sender, awaited} = read
+  const links = awaited
+    .filter((it) => it !== sender)
+    .map(({agencyId, agencyName: agency}) => ({
+      label: t('stage.link.responseOf', {agency}),
+      href: responseLetterPath(engagement.id, agencyId),
+    }))
+  const isNamed = sender && (sender.agencyId !== engagement.agencyId || isAuditRound(read.file.agencies))
   const letter = {
-    title: t('stage.section.letter'),
+    title: isNamed ? t('stage.section.letterOf', {agency: sender.agencyName}) : t('stage.section.letter'),
     fields: Object.keys(optionalLetterFields),
-    note: t('stage.note.letter'),
+    note: t(sender ? 'stage.note.letter' : 'stage.note.lettersAwaited'),
+    links,
   }
   return [
-    ...(unanswered.length > 0 ? [letter] : []),
+    ...(awaited.length > 0 ? [letter] : []),
     ...(await buildFindingFormSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
     {title: t('report.orders.proposed'), fields: stored.map(({id}) => id)},
     {

@@ -1,9 +1,11 @@
 // The part of a form that records the audited agency's letter in response to all its findings.
-import type {Deps, Tx} from '#core'
+import type {Deps, Reader, Tx} from '#core'
+import {pluckIds} from '#lib'
 import {commonPaperRecordFields, requiredScansField} from '#services/signatures'
 import type {Day} from '#thai'
 import {field, type Input, rowField} from '#web'
 import {buildFieldError, optionalChoice} from '#web/fields'
+import {agenciesById} from '../../agencies.ts'
 import {
   letterRemedyFields,
   responseFields,
@@ -13,6 +15,7 @@ import {
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {recordResponseLetter} from '../../from-paper/letter.actions.ts'
 import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
+import {withAddressees} from '../report/agency-letter.ts'
 import {getRecordForFormRow, validateNoFutureDates} from './stage-form.ts'
 
 const {stance, reasons, action, owner, actionDueOn} = responseFields
@@ -26,9 +29,20 @@ export const letterFields = {...commonPaperRecordFields, scans: requiredScansFie
 
 type ResponseRow = Input<typeof responseTextFields> & {key: string}
 
-/** A letter comes from a single agency, so it answers only the audited agency's findings. */
-export const listUnansweredFindings = ({engagement, findings}: EngagementWithRelatedRecords) =>
-  findings.filter(({state, agencyId}) => state === 'issued' && agencyId === engagement.agencyId)
+/** Groups the findings that await a response by the agency that received them, because each sends its own letter. */
+export async function listUnansweredByAgency(db: Reader, {engagement, findings}: EngagementWithRelatedRecords) {
+  const unanswered = await withAddressees(
+    db,
+    engagement,
+    findings.filter(({state}) => state === 'issued'),
+  )
+  const known = await agenciesById(db)
+  return [...Map.groupBy(unanswered, ({addresseeId}) => addresseeId)].map(([agencyId, own]) => ({
+    agencyId,
+    agencyName: known.get(agencyId)?.name ?? '',
+    findings: findings.filter(({id}) => pluckIds(own).includes(id)),
+  }))
+}
 
 /** An agency that agrees, and states no action of its own, will follow the recommendation. */
 const withAgreedAction = (row: ResponseRow): ResponseRow =>

@@ -1,9 +1,10 @@
 // The forms for responding to all findings of an audit at once, filled in by the agency or by an auditor from the
 // agency's letter.
+
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {createSignerWidgets} from '#services/signatures'
-import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
+import {type Ctx, formGroup, type Input, parseQueryParams, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {
   findVisibleAuditNotice,
@@ -34,7 +35,7 @@ import {buildFindingFormSections, type FindingWithResponse, withLatestResponses}
 import {
   letterFields,
   letterRowFields,
-  listUnansweredFindings,
+  listUnansweredByAgency,
   recordLetterForFindings,
   responseTextFields,
   validateLetterRows,
@@ -72,7 +73,7 @@ async function loadForAgency({params: {id = ''}, state}: Ctx, {db, clock}: Deps)
   if (!idPattern.test(id)) throw notFound()
   const own = await listAgencyEngagementFindings(db, ability, id)
   if (own.length === 0 && !(await findVisibleAuditNotice(db, ability, id))) throw notFound()
-  const findings: FindingWithResponse[] = []
+  const findings: (FindingWithResponse & {agencyName: string})[] = []
   for (const finding of await listEngagementFindings(db, id))
     if (own.some((each) => each.id === finding.id && needsAgencyResponse(each)))
       findings.push({...finding, response: findCurrentResponses(await listFindingResponses(db, finding.id)).waiting})
@@ -163,10 +164,14 @@ function letterRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const {engagement, file} = await loadEngagementWithDetails(ctx, deps)
       if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', engagement)) throw forbidden()
-      const findings = listUnansweredFindings(file)
+      const agencies = await listUnansweredByAgency(deps.db, file)
+      const asked = ctx.state.body.agency ?? parseQueryParams(ctx).agency
+      const agency = asked ? agencies.find(({agencyId}) => agencyId === asked) : agencies[0]
+      const findings = agency?.findings ?? []
       return {
         engagement,
         file,
+        agency,
         findings: withLatestResponses(findings, []),
         version: calculateCombinedVersion(findings),
       }
@@ -177,7 +182,8 @@ function letterRoutes(router: Routes, deps: Deps): void {
     widgets: ({findings: [first]}, t, ctx) =>
       first ? createSignerWidgets(deps, 'agency-answered')(first, t, ctx) : {},
     version: (read) => read.version,
-    lead: ({engagement}) => ({agency: engagement.agencyName}),
+    lead: ({agency}) => ({agency: agency?.agencyName ?? ''}),
+    page: ({agency}) => ({hidden: [{name: 'agency', value: agency?.agencyId ?? ''}]}),
     ...sectionedFormView(async ({findings}: {findings: FindingWithResponse[]}, t) => [
       {title: t('stage.section.letter'), fields: Object.keys(letterFields)},
       ...(await buildFindingFormSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),

@@ -1,4 +1,5 @@
 // The combined form that writes a working paper for each open procedure, and a finding where the result calls for one.
+
 import type {Deps, Translate, Tx} from '#core'
 import {addDays, cleanLines} from '#thai'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
@@ -6,7 +7,9 @@ import {buildFieldError, optionalText} from '#web/fields'
 import {addFinding} from '../../follow-up/finding/draft/draft.actions.ts'
 import {loadFindingFormWidgets} from '../../follow-up/finding/draft/draft.routes.ts'
 import {findingFields, validateFindingAmounts} from '../../follow-up/finding/finding.fields.ts'
+import {isAuditRound} from '../agency/engagement-agency.ts'
 import {isConsulting} from '../engagement/engagement.ts'
+import {resultsGridPath} from '../paper/agency-results.ts'
 import {attachAndSignFields, attachEvidenceAndSign} from '../paper/paper-sign-off.actions.ts'
 import {createWorkingPaper} from '../paper/working-paper.actions.ts'
 import {workingPaperFields} from '../paper/working-paper.fields.ts'
@@ -19,6 +22,13 @@ import {
 } from '../paper/working-paper.ts'
 import {listOpenProcedures} from '../programme/procedure.ts'
 import {runActionsCollectingErrors} from './compose.ts'
+import {
+  buildSharedEvidenceSection,
+  buildSharedEvidenceWidgets,
+  sharedEvidenceFields,
+  validateSharedEvidence,
+  withSharedFiles,
+} from './shared-evidence.ts'
 import {
   createEngagementStageForms,
   type EngagementForStageForm,
@@ -97,10 +107,10 @@ function load(read: EngagementForStageForm, deps: Deps, ctx: Ctx) {
   }
 }
 
-const proposeDueDate = ({clock}: Deps) => addDays(clock.today(), proposedCorrectionDays)
+export const proposeDueDate = ({clock}: Deps) => addDays(clock.today(), proposedCorrectionDays)
 
 /** Whether a field has a value other than its proposed one. */
-function differs(value: unknown, proposed: object, name: string): boolean {
+export function differs(value: unknown, proposed: object, name: string): boolean {
   const normalise = (of: unknown) =>
     cleanLines(String(of ?? ''))
       .replace(/\s+/g, ' ')
@@ -111,37 +121,46 @@ function differs(value: unknown, proposed: object, name: string): boolean {
 export function resultsRoutes(router: Routes, deps: Deps): void {
   createEngagementStageForms(router, deps)('results', {
     ...stageFormRoute(deps, 'results', 'fieldwork', load),
-    elsewhere: ({engagement, procedures}) => (procedures.length > 0 ? null : workingPapersPath(engagement.id)),
+    elsewhere({engagement: {id}, file, procedures}) {
+      if (isAuditRound(file.agencies)) return resultsGridPath(id)
+      return procedures.length > 0 ? null : workingPapersPath(id)
+    },
     fields: {
       rows: repeatFieldsPerRecord(rowFields),
+      ...sharedEvidenceFields,
       proposedDueOn: field.hidden(optionalText(10)),
       sign: field.checkbox({label: 'stage.sign.papers', help: 'stage.sign.paperHelp'}),
     },
     adapt: ({procedures}) => ({rows: repeatFieldsPerRecord(rowFields, procedures)}),
-    async widgets({engagement: {id: engagementId, agencyId}, procedures}, _t, ctx) {
+    async widgets({engagement: {id: engagementId, agencyId}, file, procedures}, _t, ctx) {
       const {papers: _, seriousNotedOn, ...widgets} = await loadFindingFormWidgets(ctx, deps, {engagementId, agencyId})
-      return flattenRowValues<Procedure, object | null>(procedures, ({id}) => ({
+      const options = procedures.map((it) => ({value: it.id, label: `${it.number}. ${procedureTitle(it, file)}`}))
+      const ofRows = flattenRowValues<Procedure, object | null>(procedures, ({id}) => ({
         ...widgets,
         seriousNotedOn: {shownIf: {...seriousNotedOn.shownIf, field: rowField('severity', id)}},
       }))
+      return {...ofRows, ...buildSharedEvidenceWidgets(options)}
     },
     suggest: ({procedures}) => ({
       proposedDueOn: proposeDueDate(deps),
       ...flattenRowValues(procedures, ({proposed}) => proposed),
     }),
     ...sectionedFormView(buildSections),
-    check: ({rows = [], sign}, read) => [
-      ...rows.flatMap((row) =>
+    check: async ({sign, ...input}, read) => [
+      ...(await validateSharedEvidence(deps, input)),
+      ...withSharedFiles(input).flatMap((row) =>
         [
           ...validateRequiredFields(read, row, sign),
           ...validateFindingAmounts({toReturn: row.toReturn, returned: row.returned}),
         ].map((problem) => ({...problem, field: rowField(problem.field, row.key)})),
       ),
-      ...(rows.some((row) => isStarted(read, row)) ? [] : [buildFieldError('', 'stage.problem.noResult')]),
+      ...(withSharedFiles(input).some((row) => isStarted(read, row))
+        ? []
+        : [buildFieldError('', 'stage.problem.noResult')]),
     ],
-    async run(tx, read, {rows, sign}) {
+    async run(tx, read, {sign, ...input}) {
       await runActionsCollectingErrors(async (attempt) => {
-        for (const row of rows.filter((each) => isStarted(read, each)))
+        for (const row of withSharedFiles(input).filter((each) => isStarted(read, each)))
           await attempt(
             () => saveResult(tx, read, row, sign),
             (name) => rowField(name in rowFields ? name : 'result', row.key),
@@ -176,7 +195,7 @@ function validateRequiredFields(read: Loaded, row: Row, sign: boolean | undefine
 const toTitle = (text: string): string => text.replace(/\n.*/s, '').replaceAll('\t', ' ').slice(0, 240).trim()
 
 /** A procedure's subject, or its first line if the subject does not distinguish it from the other procedures. */
-const procedureTitle = ({id, subject, what}: Loaded['procedures'][number], {procedures}: Loaded['file']): string =>
+export const procedureTitle = ({id, subject, what}: Procedure, {procedures}: Loaded['file']): string =>
   procedures.some((other) => other.id !== id && other.subject === subject) ? toTitle(what) : subject
 
 async function saveResult(tx: Tx, {engagement, file, procedures}: Loaded, row: Row, sign: boolean) {
@@ -237,5 +256,5 @@ function buildSections({engagement, file, procedures}: Loaded, t: Translate) {
     }
   })
   const links = [{label: t('stage.link.papers'), href: workingPapersPath(engagement.id)}]
-  return [...sections, {title: t('stage.section.signature'), fields: ['sign'], links}]
+  return [...sections, buildSharedEvidenceSection(t), {title: t('stage.section.signature'), fields: ['sign'], links}]
 }

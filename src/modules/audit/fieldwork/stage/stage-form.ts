@@ -95,16 +95,18 @@ export const getRecordForFormRow = <R extends {id: string}>(records: readonly R[
 
 /**
  * Repeats a set of fields for each record. The labels include the record's number, so that the error summary
- * distinguishes them.
+ * distinguishes them. The findings of several agencies can share a number, and then add their agency.
  */
 export const repeatFieldsPerRecord = <F extends Fields>(
   fields: F,
-  records: readonly {id: string; number: number}[] = [],
+  records: readonly {id: string; number: number; agencyName?: string}[] = [],
 ) =>
   field.rows({
     keys: pluckIds(records),
     fieldsOf(key) {
-      const number = records.find(({id}) => id === key)?.number ?? 0
+      const record = records.find(({id}) => id === key)
+      const isShared = records.some((other) => other !== record && other.number === record?.number)
+      const number = isShared && record?.agencyName ? `${record.number} ${record.agencyName}` : (record?.number ?? 0)
       const labelled = Object.entries(fields).map(([name, {widget, schema}]) => [
         name,
         field.custom({...widget, label: 'stage.numbered', values: {label: String(widget.label), number}}, schema),
@@ -131,8 +133,13 @@ export type StageFormSection = {
   response?: ReturnType<typeof buildResponseView> | null
   links?: {label: string; href: string}[]
   /** Groups of fields that are seldom needed. A group is collapsed unless it has an error or its `openedBy` has a value. */
-  folds?: {title: string; fields: string[]; openedBy?: string}[]
+  folds?: {title: string; fields: string[]; openedBy?: string; grid?: FieldGrid | null}[]
+  /** Fields in rows and columns, after the section's other fields. */
+  grid?: FieldGrid | null
 }
+
+/** A table of fields. `head` has a heading for the rows' labels, and then one for each column. */
+export type FieldGrid = {head: string[]; rows: {label: string; fields: string[]}[]}
 
 /** Returns the form options that display the fields in titled sections. Empty sections are omitted. */
 export const sectionedFormView = <R>(
@@ -143,20 +150,28 @@ export const sectionedFormView = <R>(
     const page = await shown.page()
     const byRowKey = Map.groupBy(page.form.list, ({name}) => name.slice(name.lastIndexOf('-') + 1))
     const fieldsOf = (key: string) => byRowKey.get(key) ?? [page.form.fields[key] ?? []].flat()
+    const fillGrid = (grid?: FieldGrid | null) =>
+      grid?.rows.length
+        ? {head: grid.head, rows: grid.rows.map(({label, fields}) => ({label, cells: fields.map(fieldsOf)}))}
+        : null
     const sections = (await sectionsOf(record, translatorFor(ctx))).map(
-      ({fields, texts = [], folds = [], ...section}) => ({
+      ({fields, texts = [], folds = [], grid, ...section}) => ({
         note: null,
         response: null,
         links: [],
         ...section,
         texts: texts.filter(({text}) => text),
         list: fields.flatMap(fieldsOf),
-        folds: folds.map(({title, fields, openedBy}) => {
-          const list = fields.flatMap(fieldsOf)
-          return {title, list, isOpen: list.some(({name, value, error}) => error || (name === openedBy && value))}
+        grid: fillGrid(grid),
+        folds: folds.map(({title, fields, openedBy, grid}) => {
+          const all = [...fields, ...(grid?.rows.flatMap((row) => row.fields) ?? [])].flatMap(fieldsOf)
+          const isOpen = all.some(({name, value, error}) => error || (name === openedBy && value))
+          return {title, list: fields.flatMap(fieldsOf), grid: fillGrid(grid), isOpen}
         }),
       }),
     )
-    return {...page, sections: sections.filter(({list, texts, note}) => list.length + texts.length > 0 || note)}
+    const shownSections = sections.filter(({list, texts, note, grid}) => list.length + texts.length > 0 || note || grid)
+    const hasGrid = shownSections.some(({grid, folds}) => grid || folds.some((fold) => fold.grid))
+    return {...page, sections: shownSections, hasGrid}
   },
 })

@@ -1,4 +1,5 @@
 // The part of a form that sets an audit's team, dates and scope, with proposals from the annual plan.
+
 import type {Deps, Translate} from '#core'
 import {readJson} from '#lib'
 import {addDays} from '#thai'
@@ -9,7 +10,14 @@ import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.
 import {findTeamFreePeriod} from '../../planning/schedule/first-free.ts'
 import {firstPlannedPeriod} from '../../planning/schedule/placeable.ts'
 import {scheduleYearPath, slotPath} from '../../planning/schedule/slot.ts'
-import {countSpanDays} from '../../planning/schedule/working-time.ts'
+import {countSpanDays, enclosingSpan} from '../../planning/schedule/working-time.ts'
+import {askAboutSharedTexts, engagementAgenciesPath, findVisitSpan} from '../agency/engagement-agency.ts'
+import {
+  askAboutVisitsOutside,
+  buildVisitsGrid,
+  type VisitedAgency,
+  validateVisits,
+} from '../agency/visit-dates.fields.ts'
 import type {ComparedAudit} from '../engagement/earlier.store.ts'
 import type {EngagementDetailRow} from '../engagement/engagement-file.store.ts'
 import {suggestScopeFromLastAudit} from '../engagement/last-audit.panel.ts'
@@ -17,7 +25,7 @@ import type {EngagementTable} from '../engagement/tables.ts'
 import type {EngagementForImpairments} from '../team/impairment.ts'
 import {auditorOptions} from '../team/team.routes.ts'
 import {teamPath} from '../team/team.ts'
-import type {TeamWarning, teamAndScopeFields} from './preparation.actions.ts'
+import {findTeamPeriod, type TeamWarning, type teamAndScopeFields} from './preparation.actions.ts'
 
 const maxSpanDays = 366
 
@@ -31,13 +39,14 @@ export async function loadTeamAndScope(
   ctx: Ctx,
   deps: Deps,
   audit: Audit,
+  agencies: VisitedAgency[],
   members: EngagementDetailRow[] = [],
   slots: EngagementDetailRow[] = [],
 ) {
   const planned = await findApprovedPlanItem(deps.db, audit.planItemId ?? audit.id)
   const auditors = await auditorOptions(ctx, deps, audit, translatorFor(ctx))
   return {
-    ...{audit, members, slots},
+    ...{audit, agencies, members, slots},
     auditors: auditors.map((each) => ({...each, fixed: members.some(({who}) => who === each.value)})),
     plannedAuditors: readJson(planned?.item.auditors ?? '[]'),
     plannedMonths: readJson(planned?.item.months ?? '[]'),
@@ -85,19 +94,30 @@ function warningWidgets({auditors}: TeamAndScope, {detail, values}: FormState, t
   return {accept: {kind: 'hidden' as const}, reason: values?.reason ? {} : null}
 }
 
-export function validateTeamAndDays(input: Partial<Input<typeof teamAndScopeFields>>, {members}: TeamAndScope) {
-  const {team = [], leadId, fromDay, toDay} = input
-  const needed = fromDay || toDay ? (['fromDay', 'toDay'] as const) : []
+export function validateTeamAndDays(input: Partial<Input<typeof teamAndScopeFields>>, {members, slots}: TeamAndScope) {
+  const {team = [], leadId} = input
+  const {fromDay, toDay} = findTeamPeriod(input, slots)
+  const needed = input.fromDay || input.toDay ? (['fromDay', 'toDay'] as const) : []
   const problems = needed.filter((name) => input[name] === null).map((name) => buildFieldError(name, 'form.required'))
+  problems.push(...validateVisits(input.visits))
   if (leadId && !team.includes(leadId) && !members.some(({who}) => who === leadId))
     problems.push(buildFieldError('leadId', 'stage.problem.leadNotOnTeam'))
   if (!fromDay || !toDay) return problems
   if (countSpanDays({fromDay, toDay}) > maxSpanDays) problems.push(buildFieldError('toDay', 'stage.problem.overAYear'))
-  return [...problems, ...validateDateRangeOrder({fromDay, toDay})]
+  return [...problems, ...(input.fromDay ? validateDateRangeOrder({fromDay, toDay}) : [])]
+}
+
+/** Asks about the visits that lie outside the team's scheduled or typed dates, and about a new scope that names an agency. */
+export function askAboutRound({audit, agencies, slots}: TeamAndScope, input: Input<typeof teamAndScopeFields>) {
+  const span = enclosingSpan([...slots, input].flatMap((it) => findVisitSpan(it) ?? []))
+  return [
+    ...askAboutVisitsOutside(agencies, input.visits, span),
+    ...askAboutSharedTexts(agencies, input.scope === audit.scope ? [] : [input.scope]),
+  ]
 }
 
 export function buildTeamAndScopeSections(
-  {audit, members, slots, plannedMonths, planYear}: TeamAndScope,
+  {audit, agencies, members, slots, plannedMonths, planYear}: TeamAndScope,
   objectives: readonly (string | null)[],
   t: Translate,
 ) {
@@ -117,6 +137,13 @@ export function buildTeamAndScopeSections(
       fields: ['fromDay', 'toDay', 'accept', 'reason'],
       note: t(months ? 'stage.note.planned' : 'engagement.fact.days', {months, count: audit.personDays}),
       links: [...slotLinks, {label: t('stage.link.schedule'), href: scheduleYearPath(planYear)}],
+    },
+    {
+      title: t('engagementAgency.title'),
+      fields: [],
+      note: agencies.length > 1 ? t('engagementAgency.help.visits') : null,
+      links: audit.id ? [{label: t('engagementAgency.change'), href: engagementAgenciesPath(audit.id)}] : [],
+      grid: buildVisitsGrid(agencies, t),
     },
     {
       title: t('engagement.plan.title'),

@@ -1,12 +1,13 @@
 // The memorandum in which the head of the audit unit discloses an impairment to the governor.
+
 import {can, type Reader, rowById} from '#core'
 import {notFound} from '#lib'
 import {linesToBlocks} from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, findLastEditionNumber} from '#services/documents'
 import {formatOfficePosition, loadOfficeNames} from '#services/signatures'
-import {withAgencyNameAsOf} from '../../agency.store.ts'
 import {buildMemoToGovernor} from '../../memorandum.ts'
 import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
+import {withAgencyNamesAsOf} from '../agency/engagement-agency.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import {teamPath} from './team.ts'
@@ -37,7 +38,7 @@ export const disclosureMemo: DocumentTemplate = {
     if (!read) return null
     const {row} = read
     const day = row.disclosedOn ?? deps.clock.today()
-    const engagement = await withAgencyNameAsOf(db, read.engagement, day)
+    const engagement = await withAgencyNamesAsOf(db, read.engagement, day)
     const {unitId} = engagement
     const signerName = (await loadAuditorNames(db, [row.officialId], day)).get(row.officialId) ?? ''
     const body = buildBodyFromStandardWording({

@@ -5,6 +5,7 @@ import {type Reader, withEvents} from '#core'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import {slotCounts} from '../../planning/schedule/superseded.store.ts'
+import {loadRoundAgencyIds} from '../agency/engagement-agency.store.ts'
 import type {ImpairmentTable} from '../engagement/tables.ts'
 import {type EngagementForImpairments, findImpairments, type Impairment, type ImpairmentRecords} from './impairment.ts'
 
@@ -57,8 +58,11 @@ export async function loadImpairmentRecords(
   today: Day,
 ): Promise<(engagement: EngagementForImpairments) => ImpairmentRecords> {
   const isNeeded = officialIds.length > 0 && engagements.length > 0
-  const found = isNeeded ? await selectSourceRows(db, engagements, officialIds, today) : []
-  return (engagement) => groupSourceRows(found, engagement)
+  const rounds = isNeeded ? await loadRoundAgencyIds(db) : undefined
+  const agenciesOf = ({id, agencyId, agencyIds}: EngagementForImpairments) => agencyIds ?? rounds?.get(id) ?? [agencyId]
+  const perAgency = engagements.flatMap((each) => agenciesOf(each).map((agencyId) => ({...each, agencyId})))
+  const found = isNeeded ? await selectSourceRows(db, perAgency, officialIds, today) : []
+  return (engagement) => ({...groupSourceRows(found, engagement), agencyIds: agenciesOf(engagement)})
 }
 
 function groupSourceRows(found: readonly SourceRow[], engagement: EngagementForImpairments): ImpairmentRecords {

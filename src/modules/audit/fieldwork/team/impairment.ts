@@ -58,11 +58,16 @@ export type ImpairmentRecords = {
   advised: ConsultingMembership[]
   firstSlot: Day | null
   chiefs: string[]
+  /** The agencies that are audited together with the engagement's first. */
+  agencyIds?: readonly string[]
   /** The stored declarations and disclosures for this engagement. */
   rows: ImpairmentTable[]
 }
 
-export type EngagementForImpairments = Pick<EngagementTable, 'id' | 'agencyId' | 'startedOn' | 'unitId' | 'kind'>
+/** `agencyIds` replaces the audited agencies that are stored for the engagement. */
+export type EngagementForImpairments = Pick<EngagementTable, 'id' | 'agencyId' | 'startedOn' | 'unitId' | 'kind'> & {
+  agencyIds?: readonly string[]
+}
 
 /**
  * The one-year cooling-off window. It runs from `since`, a year before the engagement's `start`, to `until`. Auditors
@@ -82,7 +87,7 @@ export function findImpairments(
   day: Day,
 ): Impairment[] {
   const window = coolingOffWindow(engagement, records.firstSlot, day)
-  const concerned = findUnitsCoveredByAudit(records.units, engagement, window.since, window.until)
+  const concerned = findUnitsCoveredByAudit(records, engagement, window.since, window.until)
   const found = [
     ...findPostingImpairments(records.postings, concerned, window),
     ...findDutyImpairments(records.duties, concerned, window),

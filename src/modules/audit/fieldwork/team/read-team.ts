@@ -4,6 +4,7 @@ import {type Ability, can, type Deps, type Reader} from '#core'
 import {findConflictedPeople} from '#services/interests'
 import type {Day} from '#thai'
 import {type AuditorRow, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
+import {loadRoundAgencyIds} from '../agency/engagement-agency.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import {type EngagementWithRelatedRecords, readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
@@ -51,18 +52,18 @@ export async function readTeam(
  * Returns the ids of the auditors for whom other modules record a private interest in the audited agency. This is only
  * a warning; an auditor is barred from the audit only after declaring the interest as an impairment.
  */
-export const findAuditorsWithPossibleConflict = async (
+export async function findAuditorsWithPossibleConflict(
   deps: Deps,
-  engagement: Pick<EngagementRow, 'state' | 'agencyId'>,
+  engagement: Pick<EngagementRow, 'id' | 'state' | 'agencyId'> & {agencyIds?: readonly string[]},
   auditors: readonly AuditorRow[],
-) =>
-  isEngagementClosedOrCancelled(engagement)
-    ? new Set<string>()
-    : findConflictedPeople(
-        deps,
-        auditors.map(({id}) => ({id, officialId: id})),
-        {agencyId: engagement.agencyId},
-      )
+): Promise<Set<string>> {
+  if (isEngagementClosedOrCancelled(engagement)) return new Set()
+  const people = auditors.map(({id}) => ({id, officialId: id}))
+  const agencyIds = engagement.agencyIds ??
+    (await loadRoundAgencyIds(deps.db)).get(engagement.id) ?? [engagement.agencyId]
+  const found = await Array.fromAsync(agencyIds, (agencyId) => findConflictedPeople(deps, people, {agencyId}))
+  return new Set(found.flatMap((ids) => [...ids]))
+}
 
 /** The counts of a team member's unfinished procedures, draft working papers and remaining schedule slots. */
 export type UnfinishedWorkCounts = {procedures: number; papers: number; slots: number}

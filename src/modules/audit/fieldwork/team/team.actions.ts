@@ -8,6 +8,7 @@ import {findOpenAccountId, reconcileRecordGrants} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import {field} from '#web'
 import {loadAuditorNames, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
+import {listAuditedAgencies} from '../agency/engagement-agency.store.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements, findVisibleEngagement} from '../engagement/engagement.store.ts'
 import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
@@ -188,7 +189,9 @@ export async function appointPeerReviewer(tx: Tx, id: string, input: NewPeerRevi
   const accountId = await findOpenAccountId(tx.db, input.accountName.toLowerCase())
   const account = accountId === null ? undefined : await loadAccountWithOfficial(tx.db, accountId)
   if (!accountId || !account) throw invalidField('accountName', 'team.problem.noAccount')
-  const isOurs = account.unitId !== null && [row.unitId, row.agencyId].includes(account.unitId)
+  const isOurs =
+    account.unitId !== null &&
+    [row.unitId, ...(await listAuditedAgencies(tx.db, row.id)).map(({agencyId}) => agencyId)].includes(account.unitId)
   if (isOurs || accountId === tx.actor.accountId) throw invalidField('accountName', 'team.problem.notOutside')
   if (input.toDay !== null && input.toDay < tx.today) throw invalidField('toDay', 'team.problem.overAlready')
   const {office, fromDay, toDay} = input

@@ -3,6 +3,7 @@ import {formatDay, fullName} from '#thai'
 import {confirmButton, type PageViewerContext, pageHead} from '#web'
 import {auditorPath} from '../../planning/auditor/auditor.ts'
 import {engagementBadge} from '../engagement/engagement.page.ts'
+import {formatEngagementAgencies} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import type {EngagementDetailRow} from '../engagement/engagement-file.store.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
@@ -37,7 +38,7 @@ export function teamPage(
     ),
     tabs: engagementTabs(engagement, reader, 'team'),
     badge: engagementBadge(engagement, t),
-    lead: [engagement.title, engagement.agencyName].join(' · '),
+    lead: [engagement.title, formatEngagementAgencies(engagement)].join(' · '),
     notices: buildBarredNotices(read, reader),
     members: buildMemberRows(read, leads, reader),
     assign: leads ? `${path}/members/new` : null,

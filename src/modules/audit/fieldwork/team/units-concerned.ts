@@ -14,11 +14,11 @@ export type UnitState = {
 }
 
 /**
- * The units that an audit of the agency concerns at any time between two days. The audit unit itself is never one of
+ * The units that an audit of the agencies concerns at any time between two days. The audit unit itself is never one of
  * them.
  */
 export function findUnitsCoveredByAudit(
-  states: readonly UnitState[],
+  {units: states, agencyIds = []}: {units: readonly UnitState[]; agencyIds?: readonly string[]},
   {agencyId, unitId}: {agencyId: string; unitId: string},
   since: Day,
   until: Day,
@@ -28,7 +28,7 @@ export function findUnitsCoveredByAudit(
     if (unit === unitId) continue
     for (const above of listParentUnitIds(rows, since, until)) under.set(above, [...(under.get(above) ?? []), unit])
   }
-  const concerned = new Set([agencyId])
+  const concerned = new Set([agencyId, ...agencyIds])
   // The loop also visits the units that it adds, so it collects all descendants.
   for (const each of concerned) for (const unit of under.get(each) ?? []) concerned.add(unit)
   return concerned

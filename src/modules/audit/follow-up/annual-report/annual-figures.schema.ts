@@ -55,6 +55,41 @@ const tortTotalsSchema = z.object({outstanding: z.number(), counted: z.number(),
 
 const countedSchema = z.object({label: z.string(), count: z.number()})
 
+/**
+ * The comparison with the fiscal year `year`. A figure that is unknown is null. `source` says where that year's figures
+ * come from. There are no rows if its report is on `paper`, or if there are no records (`none`).
+ */
+const comparisonSchema = z.object({
+  year: z.number(),
+  source: z.enum(['report', 'records', 'paper', 'none']),
+  asOf: z.string().optional(),
+  recordsBeginOn: z.string().optional(),
+  gap: z.literal(true).optional(),
+  rows: z.array(
+    z.object({
+      measure: z.enum([
+        'planned',
+        'reported',
+        'minutes',
+        'issued',
+        'severity',
+        'category',
+        'implemented',
+        'implementedPercent',
+        'damage',
+        'wronglyPaid',
+        'toReturn',
+        'returned',
+      ]),
+      label: z.string().nullable(),
+      last: z.number().nullable(),
+      current: z.number().nullable(),
+    }),
+  ),
+})
+
+export type YearComparison = z.infer<typeof comparisonSchema>
+
 export const annualFiguresSchema = z.object({
   asOf: z.string(),
   gap: z.literal(true).optional(),
@@ -82,6 +117,7 @@ export const annualFiguresSchema = z.object({
   unreturned: z.array(unreturnedSchema).optional(),
   tort: tortTotalsSchema.optional(),
   bySeverity: z.array(countedSchema),
+  byCategory: z.array(z.object({label: z.string().nullable(), count: z.number()})).optional(),
   byAgency: z.array(countedSchema),
   ages: z.array(countedSchema),
   damage: z.number(),
@@ -92,4 +128,5 @@ export const annualFiguresSchema = z.object({
   colleagueReviews: z.number(),
   peerReviews: z.number(),
   secondLooks: z.number(),
+  comparison: comparisonSchema.optional(),
 })

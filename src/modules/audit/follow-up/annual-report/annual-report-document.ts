@@ -15,6 +15,8 @@ import {
   type LabelledCount,
   requiredAnnualReportParts,
 } from './annual-report.ts'
+import {formatCategoryTable, formatComparison} from './comparison.ts'
+import {mainFindingsBlocks} from './main-findings.ts'
 
 const t = translator('th')
 
@@ -44,7 +46,7 @@ export const annualReportBody = (row: AnnualAuditReportTable, figures: AnnualAud
     required: {
       ปีงบประมาณ: String(row.fiscalYear),
       วันที่ของข้อมูล: formatDay(figures.asOf, 'th', 'long'),
-      ผลการดำเนินงาน: resultBlocks(figures),
+      ผลการดำเนินงาน: resultBlocks(figures, row.mainFindings),
       วิธีสอบทาน: reviewSentence(figures),
       ความเสี่ยงและการควบคุมภายใน: requiredAnnualReportParts.flatMap((part) => [
         headingBlock(t(`annualReport.part.${part}`)),
@@ -56,12 +58,15 @@ export const annualReportBody = (row: AnnualAuditReportTable, figures: AnnualAud
     },
   })
 
-const resultBlocks = (figures: AnnualAuditFigures): DocumentBlock[] => [
+const resultBlocks = (figures: AnnualAuditFigures, mainFindings: string | null): DocumentBlock[] => [
   ...(figures.gap ? linesToBlocks(t('engagement.gap')) : []),
   {kind: 'facts', rows: workRows(figures)},
   ...describeFindingPeriodBalances(figures.balances, t).flatMap((sentence) => linesToBlocks(sentence)),
+  ...mainFindingsBlocks(mainFindings),
+  ...comparisonBlocks(figures),
   ...auditBlocks(figures),
   ...countTableBlocks('ข้อตรวจพบตามระดับความสำคัญ', figures.bySeverity),
+  ...categoryBlocks(figures),
   ...countTableBlocks('ข้อตรวจพบตามหน่วยรับตรวจ', figures.byAgency),
   ...countTableBlocks(
     'อายุของข้อตรวจพบที่ยังไม่ยุติ',
@@ -111,6 +116,19 @@ const workRows = (figures: AnnualAuditFigures) => [
   ...(figures.openVerified ? [{label: 'ในจำนวนนี้ยืนยันผลแล้ว รอยุติ', value: `${figures.openVerified} ข้อ`}] : []),
   ...(figures.openOfOthers ? [{label: 'ในจำนวนนี้หน่วยงานอื่นตรวจพบ', value: `${figures.openOfOthers} ข้อ`}] : []),
 ]
+
+function comparisonBlocks(figures: AnnualAuditFigures): DocumentBlock[] {
+  const comparison = formatComparison(figures, t)
+  if (!comparison) return []
+  const {title, source, head, rows} = comparison
+  const lead = [headingBlock(title), ...linesToBlocks(source)]
+  return rows.length === 0 ? lead : [...lead, {kind: 'table', head, rows}]
+}
+
+function categoryBlocks(figures: AnnualAuditFigures): DocumentBlock[] {
+  const table = formatCategoryTable(figures, t)
+  return table ? [headingBlock(table.title), {kind: 'table', head: table.head, rows: table.rows}] : []
+}
 
 function auditBlocks(figures: AnnualAuditFigures): DocumentBlock[] {
   const rows = formatAuditOutcomes(figures, t).map(({title, agency, origin, outcome}) =>

@@ -6,6 +6,12 @@ import {readUnitStatus} from '#services/handover'
 import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import {hasDestroyedEngagements} from '../../disposal/gap.store.ts'
+import {
+  listEngagementAgencies,
+  loadRoundAgencyIds,
+  withAgencyNamesAsOf,
+} from '../../fieldwork/agency/engagement-agency.store.ts'
+import {joinAgencyNames} from '../../fieldwork/agency/engagement-agency.ts'
 import {engagementLineageId, isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
 import {findAnnualPlanByYear, listAnnualPlanEditions} from '../../planning/plan/annual-audit-plan.store.ts'
@@ -53,7 +59,7 @@ async function auditFigures(deps: Deps, db: Reader, span: AnnualReportPeriod, ye
     ...listed.flatMap((item) => {
       const origin = items.includes(item) ? (item.carriedFromYear ? 'carried' : 'plan') : 'dropped'
       const its = found.filter((row) => engagementLineageId(row) === item.lineageId).map(({line}) => line)
-      const unbegun = {title: item.what, label: item.agencyName, outcome: 'notBegun', day: null} as const
+      const unbegun = {title: item.what, label: joinAgencyNames(item.agencies), outcome: 'notBegun', day: null} as const
       return (its.length > 0 ? its : [unbegun]).map((line) => outcomeOf(line, origin, item.lineageId))
     }),
     ...all
@@ -134,7 +140,17 @@ async function loadEngagementsAsOf(
     .execute()
   const {dueOn} = await loadRuleDeadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
   const then = (day: Day | null) => (day !== null && day <= asOf ? day : null)
-  return rows.map(withAgencyName).map((row) => {
+  const rounds = await loadRoundAgencyIds(db)
+  const named = await Array.fromAsync(rows.map(withAgencyName), async (row) => {
+    if (!rounds.has(row.id)) return row
+    const withdrawn = (await listEngagementAgencies(db, row.id)).filter(({withdrawnOn}) => withdrawnOn)
+    const {agencyName} = await withAgencyNamesAsOf(db, row, asOf)
+    return {
+      ...row,
+      agencyName: withdrawn.length > 0 ? `${agencyName} (งดตรวจ${joinAgencyNames(withdrawn)})` : agencyName,
+    }
+  })
+  return named.map((row) => {
     const reportedOn = then(row.reportSubmittedOn)
     const facts = {fieldworkEndedOn: row.fieldworkEndedOn, reportSubmittedOn: reportedOn}
     const due = isConsulting(row) ? null : dueOn('report', facts)

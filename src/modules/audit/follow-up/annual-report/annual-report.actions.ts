@@ -7,14 +7,22 @@ import {
   resolveSubmissionDate,
   submitForApproval,
 } from '#services/approvals'
+import type {ProposalAnswers} from '#services/proposed-texts'
 import {fiscalYearOf} from '#thai'
 import {applyOfficeTemplateEdits} from '../../memorandum.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import type {AnnualReportTextInput} from './annual-report.fields.ts'
 import {annualReports} from './annual-report.store.ts'
-import {annualReportApprovalKey, isAnnualReportFromPaper, missingAnnualReportParts} from './annual-report.ts'
+import {annualReportTexts} from './annual-report.texts.ts'
+import {
+  annualReportApprovalKey,
+  annualReportTextParts,
+  isAnnualReportFromPaper,
+  missingAnnualReportParts,
+} from './annual-report.ts'
 import {annualReportBody} from './annual-report-document.ts'
-import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
+import {calculateAnnualReportFigures} from './comparison.store.ts'
+import {listMissingLines, readLastYearLines} from './last-year-texts.ts'
 
 /**
  * Creates the draft annual report for a fiscal year.
@@ -37,19 +45,35 @@ async function lockDraftReport(tx: Tx, id: string, action: 'draft' | 'propose'):
   return row
 }
 
+/** Saves the texts of a draft. Last year's text is added to the end of each part for which it was ticked. */
 export async function saveAnnualReportText(
   tx: Tx,
+  deps: Deps,
   id: string,
-  {version, ...input}: AnnualReportTextInput,
+  input: Partial<AnnualReportTextInput> & {version: number},
+  sentAnswers: ProposalAnswers = {},
 ): Promise<void> {
   const row = await lockDraftReport(tx, id, 'draft')
-  assertVersionUnchanged(row, version)
-  await annualReports.change(tx, row, input, 'edited')
+  assertVersionUnchanged(row, input.version)
+  const typed = Object.fromEntries(annualReportTextParts.map((part) => [part, input[part] ?? null]))
+  const answers = {...sentAnswers}
+  for (const [part, lines] of await readLastYearLines(deps, tx.db, row)) {
+    if (!input[`${part}OfLastYear`]) continue
+    // Taking the new proposal would discard the typed text, and last year's lines with it.
+    if (answers[part]?.choice === 'take') {
+      const texts = await annualReportTexts.read(deps, tx.db, row)
+      typed[part] = texts.find((each) => each.part === part)?.proposal?.toString() ?? null
+      answers[part] = {choice: 'keep'}
+    }
+    const text = typed[part] ?? null
+    typed[part] = [text, ...listMissingLines(text, lines)].filter(Boolean).join('\n') || null
+  }
+  await annualReports.change(tx, row, await annualReportTexts.save(tx, deps, row, typed, answers), 'edited')
 }
 
 /**
- * Sends the report to the governor, with its present figures.
- * @throws Refusal conflict: a part required by law is missing
+ * Sends the report to the governor, with its figures and proposed texts as of the date of submission.
+ * @throws Refusal conflict: a part required by law is missing, or the source of an edited text has changed
  */
 export async function proposeAnnualReport(
   tx: Tx,
@@ -58,19 +82,14 @@ export async function proposeAnnualReport(
   input: ApprovalSubmissionInput,
 ): Promise<string> {
   const row = await lockDraftReport(tx, id, 'propose')
-  if (missingAnnualReportParts(row).length > 0) throw conflict('annualReport.problem.incomplete')
-  const figures = await calculateAnnualAuditFigures(
-    deps,
-    tx.db,
-    row.unitId,
-    row.fiscalYear,
-    resolveSubmissionDate(tx, input),
-  )
-  await annualReports.update(tx, row, {
-    state: 'proposed',
-    figures: JSON.stringify(figures),
-    document: JSON.stringify(await applyOfficeTemplateEdits(tx.db, annualReportBody(row, figures), id)),
-  })
+  // The form shows an edited text's difference as of today, so that is checked even if the submission is backdated.
+  await annualReportTexts.requireReviewed(tx, deps, row)
+  const calculated = await calculateAnnualReportFigures(deps, tx.db, row, resolveSubmissionDate(tx, input))
+  const figures = JSON.stringify(calculated)
+  const texts = await annualReportTexts.snapshot(tx, deps, {...row, figures})
+  if (missingAnnualReportParts({...row, ...texts}).length > 0) throw conflict('annualReport.problem.incomplete')
+  const document = await applyOfficeTemplateEdits(tx.db, annualReportBody({...row, ...texts}, calculated), id)
+  await annualReports.update(tx, row, {...texts, state: 'proposed', figures, document: JSON.stringify(document)})
   const decisionId = await submitForApproval(tx, deps, {matter: annualReportApprovalKey, subjectId: id, ...input})
   annualReports.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId

@@ -22,6 +22,8 @@ import {
   type LabelledCount,
   missingAnnualReportParts,
 } from './annual-report.ts'
+import {formatCategoryTable, formatComparison} from './comparison.ts'
+import {areMainFindingsWithheld} from './main-findings.ts'
 
 export const formatAnnualReportName = ({fiscalYear: year}: AnnualAuditReportTable, t: Translate) =>
   t('annualReport.ofYear', {year})
@@ -141,6 +143,8 @@ export function annualReportPage(read: AnnualReportPageData, figures: AnnualAudi
       fact(t('annualReport.fact.open'), String(figures.open)),
     ],
     balances: describeFindingPeriodBalances(figures.balances, t),
+    comparison: formatComparison(figures, t),
+    categories: formatCategoryTable(figures, t),
     audits: formatAuditOutcomes(figures, t),
     unreturned: (figures.unreturned ?? []).map((each) =>
       fact(`${each.title} (${each.label})`, `${formatBaht(each.amount)} ${t('form.moneyUnit')}`, {
@@ -171,7 +175,13 @@ export function annualReportPage(read: AnnualReportPageData, figures: AnnualAudi
       peer: figures.peerReviews,
       second: figures.secondLooks,
     }),
-    parts: annualReportTextParts.map((part) => ({id: part, label: t(`annualReport.part.${part}`), text: row[part]})),
+    parts: annualReportTextParts
+      .filter((part) => part !== 'mainFindings' || row.mainFindings)
+      .map((part) => ({
+        id: part,
+        label: t(`annualReport.part.${part}`),
+        text: part === 'mainFindings' && areMainFindingsWithheld(ability, row) ? t('print.withheld') : row[part],
+      })),
     figures,
     edit: draft && can(ability, 'draft', 'AnnualAuditReport', row) ? `${path}/edit` : null,
     propose:

@@ -10,14 +10,17 @@ import {loadAuditUnitNames} from '../../planning/auditor/auditor.store.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {applyAnnualReportOutcome, proposeAnnualReport, reopenAnnualReport} from './annual-report.actions.ts'
 import {annualReportById, annualReports} from './annual-report.store.ts'
+import {annualReportTexts, resolveAnnualReport} from './annual-report.texts.ts'
 import {annualReportApprovalKey, annualReportPath, isAnnualReportFromPaper, readAnnualFigures} from './annual-report.ts'
 import {annualReportBody} from './annual-report-document.ts'
-import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
+import {calculateAnnualReportFigures} from './comparison.store.ts'
+import {areMainFindingsWithheld, markMainFindings, withholdMainFindings, withoutAgencies} from './main-findings.ts'
 
 export const annualReportMemoTemplate = defineAuditMemorandum({
   matter: annualReportApprovalKey,
   subject: 'AnnualAuditReport',
   back: annualReportPath,
+  markRestricted: markMainFindings,
   async draw(db, id, today, deps) {
     const row = await annualReportById(db, id)
     if (!row || isAnnualReportFromPaper(row)) return null
@@ -40,7 +43,7 @@ export const annualReportApproval: ApprovalKind = {
     const row = await annualReportById(db, subjectId)
     if (!row?.figures) return []
     const frozen = readAnnualFigures(row.figures)
-    const now = await calculateAnnualAuditFigures(deps, db, row.unitId, row.fiscalYear, frozen.asOf)
+    const now = await calculateAnnualReportFigures(deps, db, row, frozen.asOf)
     // Compare without names, so that renaming an agency or an auditor does not count as a change.
     const unnamed = (rows: object[] = []) =>
       rows
@@ -49,9 +52,24 @@ export const annualReportApproval: ApprovalKind = {
         .join()
     for (const list of ['byAgency', 'training', 'audits', 'unreturned'] as const)
       if (!frozen[list] || unnamed(now[list]) === unnamed(frozen[list])) Object.assign(now, {[list]: frozen[list]})
-    for (const added of ['tort', 'ordered', 'openVerified', 'unitStatus', 'balances'] as const)
+    for (const added of [
+      'tort',
+      'ordered',
+      'openVerified',
+      'unitStatus',
+      'balances',
+      'byCategory',
+      'comparison',
+    ] as const)
       if (!(added in frozen)) delete now[added]
-    return diffDocumentLines(annualReportBody(row, frozen).document, annualReportBody(row, now).document)
+    // A report without a comparison was submitted before texts were proposed.
+    const texts = frozen.comparison ? await findChangedProposals(deps, db, row) : {}
+    return diffDocumentLines(annualReportBody(row, frozen).document, annualReportBody({...row, ...texts}, now).document)
+  },
+  async redacted(db, ability, id, {document}) {
+    const row = await annualReportById(db, id)
+    const blocks = row && areMainFindingsWithheld(ability, row) && withholdMainFindings(document.blocks)
+    return blocks ? {...document, blocks} : null
   },
   printed: annualReportMemoTemplate,
   async earliestDay(db, id) {
@@ -61,6 +79,15 @@ export const annualReportApproval: ApprovalKind = {
   propose: proposeAnnualReport,
   ended: applyAnnualReportOutcome,
   reopen: reopenAnnualReport,
+}
+
+/** Returns today's proposal for each unedited text of a submitted report that has changed in more than agencies' names. */
+async function findChangedProposals(deps: Deps, db: Reader, row: AnnualAuditReportTable) {
+  const changed = (await annualReportTexts.read(deps, db, row)).filter(
+    ({isEdited, value, proposal}) =>
+      !isEdited && withoutAgencies(`${value ?? ''}`) !== withoutAgencies(`${proposal ?? ''}`),
+  )
+  return Object.fromEntries(changed.map(({part, proposal}) => [part, proposal]))
 }
 
 /** Builds the approval request from the report's text as submitted. Returns null before submission. */
@@ -81,5 +108,8 @@ const formatTitle = ({fiscalYear}: AnnualAuditReportTable): string =>
 /** Returns the report's body as submitted or, for a draft, as calculated today. */
 async function bodyToday(deps: Deps, db: Reader, row: AnnualAuditReportTable, today: Day) {
   if (row.document) return {document: readDocumentBody(row.document)}
-  return annualReportBody(row, await calculateAnnualAuditFigures(deps, db, row.unitId, row.fiscalYear, today))
+  return annualReportBody(
+    await resolveAnnualReport(deps, db, row),
+    await calculateAnnualReportFigures(deps, db, row, today),
+  )
 }

@@ -3,6 +3,7 @@ import {conflict} from '#lib'
 import {showIssuedDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
+import {createFormProposals, listChangedSourceNotes, readProposalAnswers} from '#services/proposed-texts'
 import {createSignerWidgets} from '#services/signatures'
 import {fiscalYearOf} from '#thai'
 import {
@@ -41,6 +42,7 @@ import {
 } from './annual-report.page.ts'
 import {annualReportApproval, annualReportMemoTemplate} from './annual-report.paper.ts'
 import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
+import {annualReportTexts, resolveAnnualReport} from './annual-report.texts.ts'
 import {
   annualReportPath,
   annualReportsPath,
@@ -49,8 +51,11 @@ import {
   isFirstDraft,
   missingAnnualReportParts,
   readAnnualFigures,
+  writtenAnnualReportParts,
 } from './annual-report.ts'
-import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
+import {calculateAnnualReportFigures} from './comparison.store.ts'
+import {listLastYearQuestions, listMissingLines, readLastYearLines} from './last-year-texts.ts'
+import {areMainFindingsWithheld} from './main-findings.ts'
 
 const reportRoute = `${annualReportsPath}/:id`
 
@@ -84,13 +89,22 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     const {id, state} = row
     const drafting = state !== 'noted'
     const since = drafting ? await loadRecordWarningNotes(ctx, deps, 'AnnualAuditReport', id) : []
-    const missing = state === 'draft' ? missingAnnualReportParts(row) : []
+    const missing = state === 'draft' ? missingAnnualReportParts(await resolveAnnualReport(deps, deps.db, row)) : []
     since.push(
       ...(await buildNotesForSigner(ctx, (t) =>
         missing.map((part) => `${t('finding.missing')}: ${t(`annualReport.part.${part}`)}`),
       )),
+      ...(await listChangedSourceNotes(ctx, deps, annualReportTexts, [row])),
     )
-    await showIssuedDocument(ctx, deps, annualReportMemoTemplate, id, {drafting, since, withSeal: true})
+    const readsAll = !areMainFindingsWithheld(ctx.state.caller.ability, row)
+    await showIssuedDocument(ctx, deps, annualReportMemoTemplate, id, {
+      drafting,
+      since,
+      withSeal: true,
+      may: () => readsAll,
+      opensScan: readsAll,
+      withholdsOnce: true,
+    })
   })
   const form = formGroup<AnnualAuditReportTable>(router, deps, {
     ...group,
@@ -106,6 +120,15 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
       if (state !== 'draft') throw conflict('annualReport.problem.notADraft')
     },
     fields: annualReportTextFields,
+    proposes: createFormProposals<AnnualAuditReportTable>(deps, annualReportTexts),
+    async widgets(row) {
+      const lastYear = await readLastYearLines(deps, deps.db, row)
+      const offers = writtenAnnualReportParts.map((part) => {
+        const text = listMissingLines(row[part], lastYear.get(part)).join('\n')
+        return [`${part}OfLastYear`, text ? {values: {year: row.fiscalYear - 1, text}} : null]
+      })
+      return Object.fromEntries(offers)
+    },
     values: (row) => row,
     version: (row) => row.version,
     page: (row, t) => ({lead: formatAnnualReportName(row, t)}),
@@ -117,7 +140,8 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
         theirs && annualReportTextParts.map((part) => ({label: t(`annualReport.part.${part}`), text: theirs[part]}))
       return {...(await page()), theirs: parts?.filter(({text}) => text !== null) ?? null}
     },
-    run: (tx, {id}, input, {version}) => saveAnnualReportText(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version, ctx}) =>
+      saveAnnualReportText(tx, deps, id, {...input, version}, readProposalAnswers(ctx)),
     flash: 'audit.said.edited',
   })
   form('revision', {
@@ -135,6 +159,8 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
       formatAnnualReportName,
       ({state}) => state === 'draft',
     ),
+    elsewhere: (row) => annualReportTexts.findFormToReview(deps, row),
+    questions: (row, _, ctx) => listLastYearQuestions(deps, row, translatorFor(ctx)),
     run: (tx, {id}, input) => proposeAnnualReport(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
@@ -163,9 +189,9 @@ function fromPaperForm(router: Routes, deps: Deps): void {
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const row = await createRecordByIdLoader(deps, annualReports, 'read')(ctx)
-  const {id, unitId, fiscalYear} = row
+  const {id} = row
   const data = {
-    row,
+    row: await resolveAnnualReport(deps, deps.db, row),
     papers: await listApprovalRequestSummaries(deps.db, 'AnnualAuditReport', id),
     panels: await loadRecordPanels(deps, caller, {subject: 'AnnualAuditReport', id}, lang),
     history: await loadTimeline(deps, caller, 'AnnualAuditReport', id, lang),
@@ -174,6 +200,6 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     return show(ctx, deps, 'audit/annual-report/on-paper', buildAnnualReportPageShell(data, translatorFor(ctx)))
   const figures = row.figures
     ? readAnnualFigures(row.figures)
-    : await calculateAnnualAuditFigures(deps, deps.db, unitId, fiscalYear, deps.clock.today())
+    : await calculateAnnualReportFigures(deps, deps.db, row, deps.clock.today())
   show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, figures, getPageViewerContext(ctx, deps)))
 }

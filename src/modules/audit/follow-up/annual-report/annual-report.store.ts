@@ -9,8 +9,9 @@ export const annualReports = entity('annualAuditReport', {
   event: 'audit.annual-report',
   name: buildNameLookup('annualAuditReport', ({fiscalYear}, lang) => formatFiscalYear(fiscalYear, lang)),
   page: {label: 'annualReport.one', table: 'annual_audit_report', href: annualReportPath},
-  // Left out of the audit trail: the status and date, which the event shows, and the frozen text and figures.
-  unlogged: ['state', 'notedOn', 'document', 'figures'],
+  // Left out of the audit trail: the status and date, which the event shows, and the frozen text and figures. The
+  // main findings are left out because external assessors read the history.
+  unlogged: ['state', 'notedOn', 'document', 'figures', 'mainFindings'],
 })
 
 /** Lists the annual reports that the user may read, latest fiscal year first. */

@@ -8,7 +8,7 @@ import {type CarryOverOutcome, formatCarryOverOutcome} from '../../planning/plan
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import type {FindingDebt, TortTotals} from '../finding/balance.ts'
 import type {PeriodBalances} from '../finding/opening-balance.ts'
-import {annualFiguresSchema} from './annual-figures.schema.ts'
+import {annualFiguresSchema, type YearComparison} from './annual-figures.schema.ts'
 
 export const annualReportApprovalKey = 'annual-audit-report'
 
@@ -27,8 +27,13 @@ export const requiredAnnualReportParts = [
   'lawsuits',
 ] as const satisfies readonly (keyof AnnualAuditReportTable)[]
 
-export const annualReportTextParts = ['overview', ...requiredAnnualReportParts] as const
+/** The parts whose text can be taken over from last year. */
+export const writtenAnnualReportParts = ['overview', ...requiredAnnualReportParts] as const
+export type WrittenAnnualReportPart = (typeof writtenAnnualReportParts)[number]
 
+export const annualReportTextParts = ['overview', 'mainFindings', ...requiredAnnualReportParts] as const
+
+/** Lists the required parts that are empty. A draft must first be passed through `resolveAnnualReport`. */
 export const missingAnnualReportParts = (
   row: Pick<AnnualAuditReportTable, (typeof requiredAnnualReportParts)[number]>,
 ) => requiredAnnualReportParts.filter((part) => (row[part] ?? '') === '')
@@ -122,6 +127,8 @@ export type AnnualAuditFigures = {
   unreturned?: FindingDebt[]
   tort?: TortTotals
   bySeverity: LabelledCount[]
+  /** The label is null for findings without a category. */
+  byCategory?: {label: string | null; count: number}[]
   byAgency: LabelledCount[]
   ages: LabelledCount[]
   damage: number
@@ -132,6 +139,7 @@ export type AnnualAuditFigures = {
   colleagueReviews: number
   peerReviews: number
   secondLooks: number
+  comparison?: YearComparison
 }
 
 export const readAnnualFigures = createImmutableJsonReader<

@@ -3,6 +3,7 @@ import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findFormToCorrectSignature, findPendingSignatureForm} from '#services/approvals'
 import {findPaperEntryFormPath} from '../../paper-entry-form.ts'
 import {findAnnualReportByYear} from './annual-report.store.ts'
+import {resolveAnnualReport} from './annual-report.texts.ts'
 import {annualReportPath, annualReportsPath, missingAnnualReportParts} from './annual-report.ts'
 
 const subject = 'AnnualAuditReport'
@@ -22,7 +23,9 @@ export async function findFormToFixAnnualReportBreach(
   const path = annualReportPath(id)
   const forHead = {isAllowed: can(caller.ability, 'propose', subject, {id, unitId}), role: 'chief-auditor'} as const
   if (state === 'draft' && notedOn === null)
-    return missingAnnualReportParts(report).length > 0 ? `${path}/edit` : {href: `${path}/proposal`, ...forHead}
+    return missingAnnualReportParts(await resolveAnnualReport(deps, deps.db, report)).length > 0
+      ? `${path}/edit`
+      : {href: `${path}/proposal`, ...forHead}
   if (notedOn === null) return findPendingSignatureForm(subject, id, context)
   const correction = await findPaperEntryFormPath(deps.db, {subject, id}, 'annual-report-noted')
   return correction ? {href: correction, ...forHead} : findFormToCorrectSignature(subject, id, context)

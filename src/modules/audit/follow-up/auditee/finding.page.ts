@@ -3,12 +3,11 @@ import type {SuccessorUnit} from '#modules/personnel'
 import type {FileView} from '#services/files'
 import {daysBetween, formatDay} from '#thai'
 import {confirmButton, fact, type PageViewerContext} from '#web'
-import type {ReceivedLetter} from '../../fieldwork/report/received-letters.ts'
 import {buildResponseView} from '../finding/answer/answer.page.ts'
 import {formatFindingAmounts} from '../finding/balance.ts'
 import {buildFindingEditionView} from '../finding/edition/edition.page.ts'
 import {displayedFindingParts} from '../finding/finding.ts'
-import type {FollowUpFindingRow} from '../finding/follow-up/follow-up.store.ts'
+import {type FollowUpFindingRow, omitWithdrawnFollowUpSteps} from '../finding/follow-up/follow-up.store.ts'
 import {isCorrectiveActionUnderWay, isFindingInFollowUp, isGovernorOrderEntry} from '../finding/follow-up/follow-up.ts'
 import {externalReplyDueOn} from '../finding/others/others.ts'
 import {buildReceiptsCard} from '../finding/receipt/receipt.page.ts'
@@ -19,7 +18,7 @@ import type {
   FollowUpKind,
   FollowUpTable,
 } from '../finding/tables.ts'
-import {buildLetterRows, findingStateHasAgencyDeadline, formatAgencyMergerNote} from './notice.page.ts'
+import {findingStateHasAgencyDeadline, formatAgencyMergerNote} from './notice.page.ts'
 import {
   agencyAuditsPath,
   agencyFindingPath,
@@ -76,7 +75,7 @@ export type AgencyFindingPageData = {
   responses: FindingResponseTable[]
   followUps: FollowUpTable[]
   receipts: FindingReceiptTable[]
-  letters: ReceivedLetter[]
+
   /** The finding's issued amendments and withdrawals, without drafts. */
   editions: FindingEditionTable[]
   files: ReadonlyMap<string, FileView[]>
@@ -159,13 +158,20 @@ export function agencyFindingPage(read: AgencyFindingPageData, reader: PageViewe
     progress: acts ? `${path}/progress` : null,
     extension: acts && finding.extensionAskedOn === null ? `${path}/extension` : null,
     percent: percent === null ? null : {id: 'done', label: t('auditee.finding.progress'), percent, note: null},
-    letters: buildLetterRows(read.letters, path, reader),
+
     receipts: buildReceiptsCard(finding, read.receipts, reader),
-    steps: followUps
+    steps: omitReplacedReports(followUps)
       .toSorted((a, b) => a.onDay.localeCompare(b.onDay))
       .reverse()
       .map((row) => buildStepRow(row, files, reader)),
   }
+}
+
+/** Leaves out the withdrawn progress reports and their withdrawals, once a later report has replaced them. */
+function omitReplacedReports(steps: FollowUpTable[]): FollowUpTable[] {
+  const latest = steps.findLastIndex(({kind}) => kind === 'progress')
+  const standing = omitWithdrawnFollowUpSteps(steps.slice(0, Math.max(latest, 0)))
+  return steps.filter((step, at) => at >= latest || !step.kind.startsWith('progress') || standing.includes(step))
 }
 
 /** Returns a warning for the agency if the finding was withdrawn, or was amended and needs a new response. */

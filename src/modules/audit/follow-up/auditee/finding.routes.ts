@@ -1,12 +1,10 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, orNotFound, pluckIds} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
-import {showIssuedDocument} from '#services/documents'
 import {buildUploadSuccessMessage, listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, getPageViewerContext, idParam, parseQueryParams, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, getPageViewerContext, idParam, type Routes, show} from '#web'
 import {omitSharedComment} from '../../fieldwork/report/order.ts'
-import {listFurtherLettersOnFinding} from '../../fieldwork/report/received-letters.ts'
 import {findingVersionNumber, responseFilesSubject} from '../finding/answer/answer.ts'
 import {listFindingEditions} from '../finding/edition/edition.store.ts'
 import {
@@ -80,7 +78,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     ],
   })
   router.get(findingRoute, (ctx) => showFinding(ctx, deps))
-  router.get(`${findingRoute}/letters`, (ctx) => showLetter(ctx, deps))
+
   form('response', {
     path: `${findingRoute}/response`,
     requireOpen(finding) {
@@ -188,14 +186,6 @@ async function loadFinding(ctx: Ctx, deps: Deps): Promise<FollowUpFindingRow> {
   return orNotFound(await findPermittedFinding(deps.db, ctx.state.caller.ability, 'answer', idParam(ctx)))
 }
 
-async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
-  const finding = await loadFinding(ctx, deps)
-  const {name = 'draft'} = parseQueryParams(ctx)
-  const letters = await listFurtherLettersOnFinding(deps.db, ctx.state.caller.ability, finding)
-  const {template, subjectId} = orNotFound(letters.find((letter) => letter.name === name))
-  await showIssuedDocument(ctx, deps, template, subjectId, {latestOnly: true, back: agencyFindingPath(finding.id)})
-}
-
 async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const finding = await loadFinding(ctx, deps)
@@ -204,14 +194,15 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const responses = await listFindingResponses(db, finding.id)
   const filesOf = (subject: string, rows: {id: string}[]) =>
     listFileViewsByRecord(deps, subject, pluckIds(rows), reader.t)
-  const notice = finding.engagementId && (await findVisibleAuditNotice(db, reader.ability, finding.engagementId))
+  const notice =
+    finding.engagementId && (await findVisibleAuditNotice(db, reader.ability, finding.engagementId, finding.agencyId))
   const data = {
     notice: notice ? auditeeNoticePath(notice.id) : null,
     finding,
     responses,
     followUps,
     receipts: await listFindingReceipts(db, finding.id),
-    letters: notice ? [] : await listFurtherLettersOnFinding(db, reader.ability, finding),
+
     editions:
       finding.edition === null
         ? []

@@ -136,7 +136,7 @@ export const formatAgencyMergerNote = (
     : t('auditee.agencyClosed', {agency: agencyName, day})
 }
 
-export const buildLetterRows = (letters: readonly ReceivedLetter[], pagePath: string, {t}: PageViewerContext) =>
+const buildLetterRows = (letters: readonly ReceivedLetter[], pagePath: string, {t}: PageViewerContext) =>
   letters.map(({name, label, entry: {letter, sentOn}}) => ({
     href: withQuery(`${pagePath}/letters`, {name}),
     label: t(label),
@@ -146,6 +146,8 @@ export const buildLetterRows = (letters: readonly ReceivedLetter[], pagePath: st
 
 type NoticeRead = {
   notice: AuditNoticeRow
+  /** The dates of the agency's first letter with draft findings. */
+  draft: {sentOn: string | null; dueOn: string | null} | undefined
   auditDates: string | null
   letters: ReceivedLetter[]
   requests: DocumentRequestTable[]
@@ -156,7 +158,7 @@ type NoticeRead = {
 }
 
 export function auditNoticePage(
-  {notice, auditDates, letters, requests, findings, orders, since, successor}: NoticeRead,
+  {notice, draft, auditDates, letters, requests, findings, orders, since, successor}: NoticeRead,
   reader: PageViewerContext,
 ) {
   const {lang, t} = reader
@@ -170,28 +172,30 @@ export function auditNoticePage(
     badge: statusBadge(notice, reader),
     lead: t('auditee.notice.lead', {agency: notice.agencyName, year: notice.fiscalYear}),
     draftWithdrawn:
+      !notice.withdrawnOn &&
       notice.draftWithdrawnOn &&
-      callout(
-        notice.draftIssuedOn ? 'info' : 'attention',
-        t('auditCorrection.draft.withdrawn', {day: notice.draftWithdrawnOn}),
-      ),
+      callout(draft ? 'info' : 'attention', t('auditCorrection.draft.withdrawn', {day: notice.draftWithdrawnOn})),
     merged: formatAgencyMergerNote(notice, successor, reader),
     facts: [
       fact(t('auditee.notice.kind'), t(`audit.kind.${notice.kind}`)),
       ...(auditDates ? [fact(t('engagement.fact.auditDates'), auditDates)] : []),
       ...dayFact('auditee.notice.notifiedOn', notice.notifiedOn, notice.noticeLetter),
-      ...dayFact('auditee.notice.startedOn', notice.startedOn),
-      ...dayFact('auditee.notice.draftIssuedOn', notice.draftIssuedOn),
-      ...dayFact('auditee.notice.responseDueOn', notice.draftIssuedOn === null ? null : notice.responseDueOn),
-      ...dayFact('auditee.notice.reportedOn', notice.reportDecidedOn),
-      ...dayFact('auditee.notice.closedOn', notice.closedOn),
-      ...dayFact('auditee.notice.cancelledOn', notice.cancelledOn),
+      // The team of a round begins at another agency, and the audit goes on without a withdrawn one.
+      ...dayFact(
+        'auditee.notice.startedOn',
+        notice.isAudited && !notice.fromDay && !notice.withdrawnOn ? notice.startedOn : null,
+      ),
+      ...dayFact('auditee.notice.draftIssuedOn', draft?.sentOn ?? null),
+      ...dayFact('auditee.notice.responseDueOn', draft?.dueOn ?? null),
+      ...dayFact('auditee.notice.reportedOn', notice.withdrawnOn ? null : notice.reportDecidedOn),
+      ...dayFact('auditee.notice.closedOn', notice.withdrawnOn ? null : notice.closedOn),
+      ...dayFact('auditee.notice.cancelledOn', notice.withdrawnOn ?? notice.cancelledOn),
     ],
     letters: buildLetterRows(letters, auditeeNoticePath(notice.id), reader),
     requests: requests.map((row) => requestItem(row, notice.state, reader)),
     findings: findings.map((row) => findingItem(row, reader)),
     since: items.length > 0 ? {tone: 'attention', title: t('edition.sinceDecision'), text: null, items} : null,
-    respond: findings.some(needsAgencyResponse) ? responsesPath(notice.id) : null,
+    respond: findings.some(needsAgencyResponse) ? responsesPath(notice.engagementId) : null,
     orders,
     governorWords: orders[0]?.governorWords ?? null,
   }

@@ -19,7 +19,14 @@ import {
   show,
 } from '#web'
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
+import {findEngagementAgency} from '../../fieldwork/agency/engagement-agency.store.ts'
 import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
+import {
+  findStatedResponseDueDate,
+  isFirstAgencyLetter,
+  listDraftLetters,
+  selectAgencyRows,
+} from '../../fieldwork/report/agency-letter.ts'
 import {formatNotifiedDates, listReceivedLetters} from '../../fieldwork/report/received-letters.ts'
 import {listAmendmentsAfterReport} from '../../fieldwork/report/report-since.page.ts'
 import {deliverRequestedDocuments} from '../../fieldwork/request/document-request.actions.ts'
@@ -31,6 +38,7 @@ import {
   visibleDocumentRequest,
 } from '../../fieldwork/request/document-request.store.ts'
 import {documentRequestSubject} from '../../fieldwork/request/document-request.ts'
+import {listReceivedFollowUpLetters} from '../round/received-letters.ts'
 import {agencyFindingRoutes} from './finding.routes.ts'
 import {
   agencyAuditsPage,
@@ -125,9 +133,14 @@ export function auditeeRoutes(router: Routes, deps: Deps): void {
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const {db, clock} = deps
-  const {id} = orNotFound(await findVisibleAuditNotice(db, ctx.state.caller.ability, idParam(ctx)))
+  const {id, engagementId} = orNotFound(await findVisibleAuditNotice(db, ctx.state.caller.ability, idParam(ctx)))
   const {name = 'notice'} = parseQueryParams(ctx)
-  const letters = await listReceivedLetters(db, orNotFound(await engagementById(db, id)), clock.today())
+  const letters = await listReceivedLetters(
+    db,
+    orNotFound(await engagementById(db, engagementId)),
+    orNotFound(await findEngagementAgency(db, id)),
+    clock.today(),
+  )
   const {template, subjectId} = orNotFound(letters.find((letter) => letter.name === name))
   const options = {latestOnly: true, back: auditeeNoticePath(id), withSeal: name === 'report'}
   await showIssuedDocument(ctx, deps, template, subjectId, options)
@@ -146,25 +159,31 @@ async function loadList(ctx: Ctx, deps: Deps) {
     owing: await listClosedFindingsWithDebt(db, reader.ability),
     onFirst: from === null,
   }
-  return agencyAuditsPage(read, reader)
+  return {...agencyAuditsPage(read, reader), followUpLetters: await listReceivedFollowUpLetters(db, reader)}
 }
 
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const reader = getPageViewerContext(ctx, deps)
-  const id = idParam(ctx)
-  const notice = orNotFound(await findVisibleAuditNotice(db, reader.ability, id))
+  const notice = orNotFound(await findVisibleAuditNotice(db, reader.ability, idParam(ctx)))
+  const {engagementId: id} = notice
   if (notice.destroyedOn) {
     const above = {label: reader.t('auditee.title'), href: agencyAuditsPath}
     return showDestroyedEngagement(ctx, deps, notice, notice.destroyedOn, above)
   }
   const engagement = orNotFound(await engagementById(db, id))
+  const agency = orNotFound(await findEngagementAgency(db, notice.id))
+  const draft = (await selectAgencyRows(db, notice, await listDraftLetters(db, engagement))).find(({entry}) => entry)
   const read = {
     notice,
-    auditDates: await formatNotifiedDates(db, engagement, reader.today, reader.lang),
-    letters: await listReceivedLetters(db, engagement, reader.today),
-    requests: await listDocumentRequests(db, reader.ability, id),
-    findings: await listAgencyEngagementFindings(db, reader.ability, id),
+    draft: draft && {
+      sentOn: draft.entry?.sentOn ?? null,
+      dueOn: isFirstAgencyLetter(draft) ? engagement.responseDueOn : findStatedResponseDueDate(draft),
+    },
+    auditDates: await formatNotifiedDates(db, engagement, agency, reader.today, reader.lang),
+    letters: await listReceivedLetters(db, engagement, agency, reader.today),
+    requests: await selectAgencyRows(db, notice, await listDocumentRequests(db, reader.ability, id)),
+    findings: await selectAgencyRows(db, notice, await listAgencyEngagementFindings(db, reader.ability, id)),
     orders: await listOrdersToAgency(db, notice, reader.t),
     since: await listAmendmentsAfterReport(db, id, reader.t),
     successor: notice.agencyClosedOn === null ? null : await findSuccessorUnit(db, notice.agencyId),

@@ -3,8 +3,9 @@ import {type Ability, cachedQuery, type Reader, type SqlCondition, type Translat
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import {agencyColumns, withAgencyName} from '../../agency.store.ts'
+import {isAgencyInformedSql, selectEngagementAgencies} from '../../fieldwork/agency/engagement-agency.store.ts'
 import {agencyHeadRoles} from '../../fieldwork/engagement/abilities.ts'
-import {isReportForSeveralAgencies} from '../../fieldwork/report/agency-letter.ts'
+import {isReportForSeveralAgencies, selectAgencyRows} from '../../fieldwork/report/agency-letter.ts'
 import {addFindingStatusToOrders} from '../../fieldwork/report/order.ts'
 import {listEngagementReports, listReportOrders} from '../../fieldwork/report/report.store.ts'
 import {latestResponseSubquery} from '../finding/answer/answer.store.ts'
@@ -13,28 +14,20 @@ import {buildFindingDebtColumns, listEngagementFindings} from '../finding/findin
 import {openFindingStates} from '../finding/follow-up/follow-up.ts'
 
 /**
- * Builds the query for engagements as the audited agency sees them. It selects only the details that the auditors have
- * already told the agency.
+ * Builds the query for audits as an agency sees them, with one row for each agency that has received a letter. It selects
+ * only the details that the auditors have already told that agency.
  */
 const notices = (db: Reader, ability: Ability) =>
-  db
-    .selectFrom('engagement')
-    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
-    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+  selectEngagementAgencies(db)
+    .select(['part.id', 'part.engagementId', 'part.agencyId', 'part.isAudited', 'part.fromDay', 'part.withdrawnOn'])
     .select([
-      'engagement.id',
-      'engagement.agencyId',
       'engagement.fiscalYear',
       'engagement.number',
       'engagement.title',
       'engagement.kind',
       'engagement.state',
-      'engagement.notifiedOn',
-      'engagement.noticeLetter',
       'engagement.startedOn',
-      'engagement.draftIssuedOn',
       'engagement.draftWithdrawnOn',
-      'engagement.responseDueOn',
       'engagement.reportDecidedOn',
       'engagement.closedOn',
       'engagement.cancelledOn',
@@ -51,10 +44,16 @@ const notices = (db: Reader, ability: Ability) =>
         .where('finding.state', 'in', openFindingStates)
         .where((where) => where('finding.state', '=', 'issued').or('waiting.id', 'is not', null))
         .where(visible(ability, 'answer', 'Finding', 'finding'))
+        .where(isNotOfOtherAgency)
         .limit(sql.lit(1))
         .as('unansweredId'),
     )
-    .where(visible(ability, 'read', 'AuditNotice', 'engagement'))
+    .where(visible(ability, 'read', 'AuditNotice', 'part'))
+    .where(isAgencyInformedSql)
+
+/** A reader may see several agencies of one audit. This SQL condition keeps each one's findings with its own row. */
+const isNotOfOtherAgency = sql<boolean>`not exists (select 1 from engagement_agency other
+  where other.engagement_id = part.engagement_id and other.id <> part.id and other.agency_id = finding.agency_id)`
 
 export type AuditNoticeRow = Awaited<ReturnType<typeof listAuditNotices>>[number]
 
@@ -65,19 +64,25 @@ export async function listAuditNotices(
   {before, limit}: {before: string | null; limit: number},
 ) {
   const rows = await notices(db, ability)
-    .$if(before !== null, (query) => query.where('engagement.id', '<', before ?? ''))
-    .orderBy('engagement.id', 'desc')
+    .$if(before !== null, (query) => query.where('part.id', '<', before ?? ''))
+    .orderBy('part.id', 'desc')
     .limit(sql.lit(limit))
     .execute()
   return rows.map(withAgencyName)
 }
 
+/** Finds an agency's row by its ID. An engagement's ID finds the row of `agencyId`, or else the first that the reader may see. */
 export async function findVisibleAuditNotice(
   db: Reader,
   ability: Ability,
   id: string,
+  agencyId?: string,
 ): Promise<AuditNoticeRow | undefined> {
-  const row = await notices(db, ability).where('engagement.id', '=', id).executeTakeFirst()
+  const rows = await notices(db, ability)
+    .where((where) => where('part.id', '=', id).or('part.engagementId', '=', id))
+    .orderBy('part.position')
+    .execute()
+  const row = rows.find((each) => each.agencyId === agencyId) ?? rows[0]
   return row && withAgencyName(row)
 }
 
@@ -103,6 +108,7 @@ const findings = (db: Reader, rows: SqlCondition) =>
     .select([
       'finding.id',
       'finding.engagementId',
+      'finding.agencyId',
       'finding.number',
       'finding.title',
       'finding.source',
@@ -173,20 +179,17 @@ export async function listClosedFindingsWithDebt(db: Reader, ability: Ability) {
  * Lists the orders that the governor gave an agency on an audit report. Each order has the same number as in the
  * report's covering letter.
  */
-export async function listOrdersToAgency(db: Reader, notice: Pick<AuditNoticeRow, 'id' | 'agencyId'>, t?: Translate) {
-  const report = (await listEngagementReports(db, notice.id)).find(({state}) => state === 'ordered')
+export async function listOrdersToAgency(
+  db: Reader,
+  {engagementId: id, agencyId}: {engagementId: string; agencyId: string},
+  t?: Translate,
+) {
+  const report = (await listEngagementReports(db, id)).find(({state}) => state === 'ordered')
   if (!report) return []
-  const governorWords = (await isReportForSeveralAgencies(db, notice.id)) ? null : report.governorWords
-  return (
-    await addFindingStatusToOrders(
-      db,
-      await listReportOrders(db, report.id),
-      await listEngagementFindings(db, notice.id),
-      t,
-    )
-  )
-    .filter(({agencyId}) => agencyId === notice.agencyId)
-    .map(({id, number, what, day, about}) => ({id, number, what, byWhen: day, about, governorWords}))
+  const governorWords = (await isReportForSeveralAgencies(db, id)) ? null : report.governorWords
+  const own = await selectAgencyRows(db, {engagementId: id, agencyId}, await listReportOrders(db, report.id))
+  const orders = await addFindingStatusToOrders(db, own, await listEngagementFindings(db, id), t)
+  return orders.map(({id, number, what, day, about}) => ({id, number, what, byWhen: day, about, governorWords}))
 }
 
 /**

@@ -34,7 +34,12 @@ export function getAuditStatusForAgency({
   kind,
   reportDecidedOn,
   unansweredId,
-}: Pick<EngagementTable, 'state' | 'kind' | 'reportDecidedOn'> & {unansweredId: string | null}): AuditStatusForAgency {
+  withdrawnOn,
+}: Pick<EngagementTable, 'state' | 'kind' | 'reportDecidedOn'> & {
+  unansweredId: string | null
+  withdrawnOn: string | null
+}): AuditStatusForAgency {
+  if (withdrawnOn) return 'cancelled'
   const isUndecided = state === 'final-report' && kind !== 'consulting' && reportDecidedOn === null
   if (state !== 'response' && !isUndecided) return states[state]
   return unansweredId ? 'response' : 'awaiting-report'
@@ -114,6 +119,7 @@ export const agencyProgressPercent = ({
 const kindsWithText = new Set<FollowUpKind>([
   'ordered',
   'progress',
+  'repayment-reported',
   'done-returned',
   'extension-asked',
   'extension-granted',

@@ -1,8 +1,8 @@
 // Finds the conflicts of interest (impairments) that prevent an auditor from verifying that a finding was corrected.
 // They are checked both as of today and as of the start of the audit.
 
-import {can, hasRole, type Reader, type Tx} from '#core'
-import {forbidden} from '#lib'
+import {type Caller, can, type Deps, hasRole, type Reader, type Tx} from '#core'
+import {forbidden, pluckIds} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
 import type {Day} from '#thai'
 import {type EngagementStart, listEngagementStartDates} from '../../fieldwork/engagement/engagement.store.ts'
@@ -65,7 +65,7 @@ function engagementsToCheck(
   const of = {id: engagement?.id ?? '', unitId, kind: engagement?.kind ?? 'follow-up'}
   const starts = [null, ...(engagement?.startedOn ? [engagement.startedOn] : [])]
   return [agencyId, ...(successorId ? [successorId] : [])].flatMap((id) =>
-    starts.map((startedOn) => ({...of, agencyId: id, startedOn})),
+    starts.map((startedOn) => ({...of, agencyId: id, agencyIds: [id], startedOn})),
   )
 }
 
@@ -78,7 +78,22 @@ export async function assertNotBarredFromFinding(
   {db, actor, ability, today}: Pick<Tx, 'actor' | 'ability' | 'today'> & {db: Reader},
   finding: FindingScope,
 ): Promise<void> {
-  if (actor.officialId === null || !hasRole(actor, 'auditor') || can(ability, 'issue', 'Finding', finding)) return
+  if (actor.officialId === null || !mayBeBarred({actor, ability}, finding)) return
   const [bar] = await listDisqualifyingAuditorImpairments(db, finding, actor.officialId, today)
   if (bar) throw forbidden('tort.problem.barred', {what: bar.what})
 }
+
+/** Lists the findings that the caller may not handle, because `assertNotBarredFromFinding` refuses them. */
+export async function listBarredFindingIds(
+  {db, clock}: Pick<Deps, 'db' | 'clock'>,
+  {actor, ability}: Caller,
+  findings: readonly (FindingScope & {id: string})[],
+): Promise<Set<string>> {
+  const checked = findings.filter((finding) => mayBeBarred({actor, ability}, finding))
+  if (checked.length === 0) return new Set()
+  const bars = await listBarringImpairmentsPerFinding(db, checked, [actor.officialId ?? ''], clock.today())
+  return new Set(pluckIds(checked.filter((_, at) => bars[at]?.length)))
+}
+
+const mayBeBarred = ({actor, ability}: Pick<Caller, 'actor' | 'ability'>, finding: FindingScope): boolean =>
+  actor.officialId !== null && hasRole(actor, 'auditor') && !can(ability, 'issue', 'Finding', finding)

@@ -12,7 +12,13 @@ import type {EngagementTable, FindingTable} from '../../tables.ts'
 import {awaitsAuditorReply, type FindingResponseSummary, findingVersionNumber} from './answer/answer.ts'
 import {findingProgressBadge} from './board/board.page.ts'
 import type {FindingRow} from './finding.store.ts'
-import {acceptsDraftFindings, engagementFindingsPath, findingPath, missingFindingParts} from './finding.ts'
+import {
+  acceptsDraftFindings,
+  commonFindingPath,
+  engagementFindingsPath,
+  findingPath,
+  missingFindingParts,
+} from './finding.ts'
 import {severityBadge} from './severity.ts'
 
 type RowLookups = {severities: readonly string[]; names: ReadonlyMap<string, {name: string}>}
@@ -63,10 +69,14 @@ type FindingListData = {
   engagement: EngagementTable
   rows: (FindingRow & FindingResponseSummary)[]
   severities: readonly string[]
+  isRound: boolean
 }
 
 /** Builds the list page of an engagement's findings (`/audit/engagements/:id/findings`). */
-export function engagementFindingsPage({engagement, rows, severities}: FindingListData, reader: PageViewerContext) {
+export function engagementFindingsPage(
+  {engagement, rows, severities, isRound}: FindingListData,
+  reader: PageViewerContext,
+) {
   const {ability, t} = reader
   const names = new Map(rows.map(({agencyId, agencyName}) => [agencyId, {name: agencyName}]))
   const items = buildEngagementFindingRows(rows, {severities, names}, reader)
@@ -85,6 +95,7 @@ export function engagementFindingsPage({engagement, rows, severities}: FindingLi
     tabs: engagementTabs(engagement, reader, 'findings'),
     lead: t('finding.list.lead', {count: items.length, incomplete}),
     add: adds ? `${engagementFindingsPath(engagement.id)}/new` : null,
+    addCommon: adds && isRound ? commonFindingPath(engagement.id) : null,
     items,
     next: null,
     total: items.length,

@@ -1,12 +1,16 @@
 // The API operations that read one finding and record the progress on it.
+
 import {z} from 'zod'
 import {orNotFound} from '#lib'
 import {type ApiRequest, formOperation, input, output, readOperation} from '#services/api'
+import {rowField} from '#web'
 import {omitSharedComment} from '../../fieldwork/report/order.ts'
+import {assertTakesProgressLetter} from '../../from-paper/letter.actions.ts'
 import {agencyFindingPath, isAgencyStep, readStepTextAsAgency} from '../auditee/notice.ts'
 import {findCurrentResponses} from '../auditee/response.ts'
 import {findingVersionNumber} from './answer/answer.ts'
 import {findingData, presentFindingData} from './finding.shapes.ts'
+import {findingById} from './finding.store.ts'
 import {findingPath} from './finding.ts'
 import {findPermittedFinding, listEffectiveFollowUps, listFindingResponses} from './follow-up/follow-up.store.ts'
 import {isGovernorOrderEntry, isStepShownToAuditors} from './follow-up/follow-up.ts'
@@ -42,6 +46,7 @@ const finding = findingData
     severity: text.nullable().describe('How grave it is, in the office’s own words; null for an agency.'),
     criteria: part('What should be the case'),
     conditionFound: part('What is the case'),
+    ownCondition: part('What is the case at this agency, if the audit covers several'),
     cause: part('The cause'),
     effect: part('The effect'),
     recommendation: part('What the agency should do'),
@@ -75,12 +80,12 @@ async function readFinding({deps: {db}, ability, param}: ApiRequest): Promise<z.
   const allSteps = await listEffectiveFollowUps(db, id)
   const steps = inspected ? allSteps.filter(isStepShownToAuditors) : await omitSharedComment(db, row, allSteps)
   const {confirmed} = findCurrentResponses(await listFindingResponses(db, id))
-  const {version, criteria, conditionFound, cause, effect, recommendation, owner, respondedOn} = row
+  const {version, criteria, conditionFound, ownCondition, cause, effect, recommendation, owner, respondedOn} = row
   const href = inspected ? findingPath(id) : agencyFindingPath(id)
   return {
     ...presentFindingData(row, {href, agency: row.agencyName, category: inspected?.category ?? null}),
     ...{version, edition: findingVersionNumber(row), severity: inspected?.severity ?? null},
-    ...{criteria, conditionFound, cause, effect, recommendation, owner, respondedOn},
+    ...{criteria, conditionFound, ownCondition, cause, effect, recommendation, owner, respondedOn},
     response: confirmed && presentResponse(confirmed),
     doneAwaitsHeadOn: inspected ? null : row.doneAwaitsHeadOn,
     steps: steps.map((each) => presentStep(each, !inspected)),
@@ -123,5 +128,12 @@ export const findingOperations = [
       signer: input.text(200).describe('The name of the person who signed the letter.'),
       scans: input.files.describe('The scan of the letter.'),
     },
+    // The form has a row for each finding of the agency. This operation fills only the row of its own finding.
+    async toForm({percent, words, ...letter}, {deps, param}) {
+      const id = param('id')
+      assertTakesProgressLetter(orNotFound(await findingById(deps.db, id)), letter.doneOn ?? '', percent ?? 100)
+      return {...letter, [rowField('percent', id)]: percent, [rowField('words', id)]: words}
+    },
+    nameField: (field) => field.replace(/-\w+$/, ''),
   }),
 ]

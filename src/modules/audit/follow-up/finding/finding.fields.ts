@@ -32,6 +32,8 @@ export const repeatedFindingField = field.custom(
   optionalText(500),
 )
 
+export const ownConditionField = field.prose(8000, {help: 'finding.form.ownConditionHelp', optional: true, rows: 3})
+
 const forDraft = {optional: true, neededWhen: 'stage.needed.draft'} as const
 
 /**
@@ -48,6 +50,7 @@ export const findingFields = {
   ...buildFieldsByName(findingTextParts, (part) =>
     field.prose(8000, {help: `finding.form.${part}Help`, ...forDraft, rows: part === 'conditionFound' ? 6 : 4}),
   ),
+  ownCondition: ownConditionField,
   owner: field.text(240, {help: 'finding.form.ownerHelp', ...forDraft}),
   dueOn: field.plannedDay(forDraft),
   ...buildFieldsByName(findingAmountFieldNames, amountField),

@@ -13,7 +13,7 @@ import {
   canBeCategorised,
   engagementFindingsPath,
   findingPath,
-  findingTextParts,
+  listFindingTextParts,
   missingFindingParts,
 } from './finding.ts'
 import type {WorkingPaperCitation} from './finding-reference.store.ts'
@@ -77,7 +77,7 @@ export function findingPage(read: FindingPageData, reader: PageViewerContext) {
     badge: findingProgressBadge(row, t),
     missing: missing.map((part) => t(`finding.field.${part}`)).join(', ') || null,
     urgent: urgent && urgentReportNotice(urgent, row, lang, t),
-    parts: findingTextParts.map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
+    parts: listFindingTextParts(row).map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
     facts: [...buildFactRows(read, day, t), ...buildCategoryFact(row, reader)],
     money: formatFindingAmounts(row, t).map(({label, amount, note}) =>
       fact(label, `${amount} ${t('form.moneyUnit')}`, {note}),

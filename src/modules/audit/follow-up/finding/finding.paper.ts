@@ -11,7 +11,7 @@ import {
   type TortTotals,
 } from './balance.ts'
 import type {FindingRow} from './finding.store.ts'
-import {displayedFindingParts, findingTextParts} from './finding.ts'
+import {displayedFindingParts, listFindingTextParts} from './finding.ts'
 import type {WorkingPaperCitation} from './finding-reference.store.ts'
 
 const t = translator('th')
@@ -60,6 +60,18 @@ export const findingBlocks = (row: FindingRow & {isProposedDay?: boolean}): Docu
   headingBlock(`ข้อตรวจพบที่ ${row.number} ${row.title} (ระดับ${row.severity})`),
   ...findingPartBlocks(row),
   ...findingAmountBlocks(row),
+  ...findingRemedyBlocks(row),
+]
+
+export const findingAmountHeads = {
+  damage: 'ความเสียหาย',
+  wronglyPaid: 'จ่ายไม่ถูกต้อง',
+  toReturn: 'ต้องส่งคืน',
+  returned: 'ส่งคืนแล้ว',
+} as const
+
+/** Who must correct a finding, and by when. */
+export const findingRemedyBlocks = (row: FindingRow & {isProposedDay?: boolean}): DocumentBlock[] => [
   ...buildLabelledDocumentBlocks(
     'ผู้รับผิดชอบ',
     row.owner === row.agencyName ? row.owner : `${row.owner ?? '-'} (${row.agencyName})`,
@@ -92,7 +104,10 @@ export const buildFindingPrintout = (
         {label: 'กระดาษทำการอ้างอิง', value: papers.map(({reference}) => reference).join(', ') || '-'},
       ],
     },
-    ...findingTextParts.flatMap((part) => [headingBlock(fieldLabel(part)), ...parseTextIntoBlocks(row[part] ?? '-')]),
+    ...listFindingTextParts(row).flatMap((part) => [
+      headingBlock(fieldLabel(part)),
+      ...parseTextIntoBlocks(row[part] ?? '-'),
+    ]),
     ...findingAmountBlocks(row),
     ...historyBlocks,
   ],

@@ -20,7 +20,7 @@ export const findings = entity('finding', {
     href: findingPath,
     draftEvents: responseDraftEvents,
   },
-  unlogged: ['letterId'],
+  unlogged: ['letterId', 'commonId'],
   as: {
     damage: 'damageAmount',
     wronglyPaid: 'wronglyPaidAmount',

@@ -1,5 +1,7 @@
 // A finding: its five parts, owner and due date, the amounts concerned, and what can be done with a draft.
+
 import type {Translate} from '#core'
+import {withQuery} from '#web'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable, FindingState, FindingTable} from '../../tables.ts'
 
@@ -25,7 +27,37 @@ const findingParts = [
  * A finding's long text fields, in the order that all forms, pages and documents show them. Their labels have the
  * message keys `finding.field.<part>`.
  */
-export const findingTextParts = ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation'] as const
+export const findingTextParts = [
+  'criteria',
+  'conditionFound',
+  'ownCondition',
+  'cause',
+  'effect',
+  'recommendation',
+] as const
+
+/** Lists the text fields for a view that also shows empty ones. Only a finding of a round has an `ownCondition`. */
+export const listFindingTextParts = ({ownCondition}: Pick<FindingTable, 'ownCondition'>) =>
+  findingTextParts.filter((part) => part !== 'ownCondition' || ownCondition !== null)
+
+/** Groups the findings that are common to several agencies. Any other finding is a group of one. */
+export const groupCommonFindings = <Row extends Pick<FindingTable, 'id' | 'commonId'>>(rows: readonly Row[]) =>
+  [...Map.groupBy(rows, ({id, commonId}) => commonId ?? id).values()] as [Row, ...Row[]][]
+
+/** The parts that the agencies of a common finding share, unless one agency's finding is changed on its own. */
+export const commonFindingParts = [
+  'title',
+  'severity',
+  'category',
+  'criteria',
+  'conditionFound',
+  'cause',
+  'effect',
+  'recommendation',
+] as const
+
+export const commonFindingPath = (engagementId: string, from?: string): string =>
+  withQuery(`${engagementFindingsPath(engagementId)}/common`, {from})
 
 /**
  * A finding's fields in display order, for views that skip empty ones. `repeatOf` identifies an earlier finding that
@@ -65,3 +97,9 @@ export const canBeCategorised = ({state}: Pick<FindingTable, 'state'>): boolean 
 
 export const buildFieldsByName = <Name extends string, Field>(names: readonly Name[], field: (name: Name) => Field) =>
   Object.fromEntries(names.map((name) => [name, field(name)])) as Record<Name, Field>
+
+/** Formats a finding's number. The parts of a common finding share one, so they also name their agency. */
+export const formatFindingNumber = (
+  {number, commonId, agencyName}: Pick<FindingTable, 'number' | 'commonId'> & {agencyName: string},
+  t: Translate,
+): string => (commonId ? t('commonFinding.partOf', {number, agency: agencyName}) : String(number))

@@ -21,7 +21,8 @@ export async function loadFindingsAsOfDate(db: Reader, unitId: string, asOf: Day
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
     .select(['finding.number', 'engagement.title as audit', 'engagement.number as auditNumber', 'fiscalYear'])
-    .select(['finding.doneReportedOn', 'finding.verifiedOn'])
+    .select('engagement.planItemId')
+    .select(['finding.engagementId', 'finding.category', 'finding.doneReportedOn', 'finding.verifiedOn'])
     .select(['finding.severity', 'finding.issuedOn', 'finding.closedOn', 'finding.closureVerified'])
     .select(['finding.damage', 'finding.wronglyPaid', 'finding.toReturn', 'finding.returned'])
     .select(['finding.id', 'finding.title', 'finding.source', 'finding.dueOn', 'finding.lastFollowedUpOn'])
@@ -36,13 +37,14 @@ export async function loadFindingsAsOfDate(db: Reader, unitId: string, asOf: Day
   const receipts = await loadReceiptsByFinding(db, pluckIds(found))
   return found.map(withAgencyName).map((row) => {
     const steps = histories.get(row.id) ?? []
-    // The annual report is kept longer than the engagement's records, so it names the finding by number and quotes none
-    // of its text.
+    // The annual report is kept longer than the engagement's records, so it names the finding by number. Only the
+    // editable list of main findings adds its `summary`, unless the audit was outside the plan and may concern a suspect.
     const title =
       row.audit === null
         ? row.title
         : `ข้อตรวจพบที่ ${row.number} ${row.audit} (งานที่ ${row.auditNumber}/${row.fiscalYear})`
-    return {...row, title, ...findingSnapshotOnDate(row, steps, receipts.get(row.id) ?? [], asOf)}
+    const summary = row.planItemId ? row.title : null
+    return {...row, title, summary, ...findingSnapshotOnDate(row, steps, receipts.get(row.id) ?? [], asOf)}
   })
 }
 

@@ -53,10 +53,14 @@ export type FindingTable = AuditRecordMetadataColumns & {
   /** The due date of the reply owed to the body that reported the finding. Null if no reply is owed. */
   replyDueOn: string | null
   agencyId: string
+  /** The findings that are common to several agencies share this ID and their number. */
+  commonId: string | null
   number: number
   title: string
   criteria: string | null
   conditionFound: string | null
+  /** What was found at this agency, beyond the condition that a common finding states for all. */
+  ownCondition: string | null
   cause: string | null
   effect: string | null
   recommendation: string | null
@@ -149,6 +153,7 @@ export type FindingResponseTable = {
 export type FollowUpKind =
   | 'progress'
   | 'progress-withdrawn'
+  | 'repayment-reported'
   | 'step-withdrawn'
   | 'done-confirmed'
   | 'done-returned'
@@ -266,14 +271,15 @@ export type ProposedAgencyOrderTable = {
 }
 
 /**
- * The audit unit's annual report, with the four parts required by law. Its figures are calculated from the records
- * until the report is submitted.
+ * The audit unit's annual report, with the parts required by law. Its figures are calculated from the records until
+ * the report is submitted. In a draft, a text is null while it follows its proposal.
  */
 export type AnnualAuditReportTable = AuditRecordMetadataColumns & {
   id: string
   unitId: string
   fiscalYear: number
   overview: string | null
+  mainFindings: string | null
   significantRisks: string | null
   fraudRisk: string | null
   complaintSystem: string | null

@@ -200,6 +200,7 @@ async function carryOverAudit(tx: Tx, draft: Draft, audit: UnfinishedAudit, deci
   if (auditable) await deletePlanOmission(tx.db, editionId, auditable.id)
   const row = {
     ...{editionId, agencyId, ...columns},
+    otherAgencyIds: item?.otherAgencyIds ?? null,
     position: (planned.at(-1)?.position ?? 0) + 1,
     what: formatUnfinishedAuditName(audit),
     auditableId: auditable?.id ?? null,

@@ -6,6 +6,7 @@ import {conflict, notFound, readJson} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes} from '#web'
 import {optionalCheckboxValuesSchema, optionalText} from '#web/fields'
+import {formatAgenciesBriefly} from '../../fieldwork/agency/engagement-agency.ts'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import {
   assertCombinedVersionUnchanged,
@@ -149,7 +150,7 @@ async function buildSuggestionOptions({db}: Deps, read: NewYearPlanData, t: Tran
   return suggestions.map(({id, source, values, isUnfinished}) => {
     const {months, fits} = proposed.ofSuggestion(id)
     const help = [
-      read.agencies.get(values.agencyId)?.name,
+      formatAgenciesBriefly(read.agencies.get(values.agencyId)?.name ?? '', values.otherAgencyIds.length),
       suggestionSourceLabel(source, t),
       t(`audit.kind.${values.kind}`),
       fits ? months.map((month) => t(`audit.month.${month}`)).join(' ') : t('planDraft.noRoom'),

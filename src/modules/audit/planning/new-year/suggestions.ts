@@ -1,10 +1,12 @@
 // Suggests items for a new annual plan from the long-term plan, the high-risk areas and last year's plan.
+
 import {type Translate, translator} from '#core'
 import {readJson} from '#lib'
 import {fiscalYearOf, monthOf} from '#thai'
 import type {AuditableTable} from '../../tables.ts'
 import {fiscalMonths} from '../plan/annual-audit-plan.ts'
 import {isSameAudit} from '../plan/plan-matching.ts'
+import {roundCoversArea} from '../plan/round-coverage.ts'
 import {auditableLineageId} from '../universe/auditable.ts'
 import type {NewYearPlanData} from './new-year.store.ts'
 
@@ -65,6 +67,18 @@ export type PlanItemSuggestion = ReturnType<typeof suggestPlanItems>[number]
  * values, including its `months`, which `proposeAuditMonths` may change.
  */
 export function suggestPlanItems(read: NewYearPlanData) {
+  const all = suggestForEachAgency(read)
+  const nameOf = (item: Subject) => ({...item, name: read.thingOf(item)?.name ?? item.what})
+  const rounds = [
+    ...read.planned,
+    ...all.map(({values}) => ({...values, otherAgencyIds: JSON.stringify(values.otherAgencyIds)})),
+  ]
+  return all.filter(
+    ({values}) => !rounds.some((round) => roundCoversArea(read.agencies, {...round, ...nameOf(round)}, nameOf(values))),
+  )
+}
+
+function suggestForEachAgency(read: NewYearPlanData) {
   const {year, planned, lastItems, unfinished, omissions} = read
   const days = lastItems.map(({personDays}) => personDays).sort((a, b) => a - b)
   // Ignore audits carried over from an earlier year whose fieldwork is already done. Only their report remains, so
@@ -93,6 +107,9 @@ export function suggestPlanItems(read: NewYearPlanData) {
       why: candidate.why ?? suggestionSourceLabel(source, thai),
       times: last?.times ?? 1,
       auditors: readJson(last?.auditors ?? '[]'),
+      otherAgencyIds: readJson(last?.otherAgencyIds ?? '[]').filter(
+        (other) => read.agencies.get(other)?.closedOn === null,
+      ),
       budget: last?.budget ?? 0,
     }
     // Preselect the audits from last year's plan only if the unit has no long-term plan. A long-term plan already says

@@ -7,8 +7,9 @@ import {
   resolveSubmissionDate,
   submitForApproval,
 } from '#services/approvals'
-import {listAuditableAgencies} from '../../agencies.ts'
+import {listAuditableAgencies, validateFurtherAgencies} from '../../agencies.ts'
 import {buildApprovalOutcomeColumns} from '../../approval.ts'
+import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {followPlanEdition} from '../../fieldwork/engagement/plan-item.actions.ts'
 import {buildFixPlanItemsHint} from '../../set-up.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
@@ -206,7 +207,7 @@ export async function draftNextPlanEdition(tx: Tx, planId: string, {reason}: {re
     conflict('audit.problem.draftThere'),
   )
   const copies = (await listPlanEditionItems(tx.db, from.id)).map(
-    ({id: _id, agencyName: _a, agencyClosedOn: _c, risk: _r, ...item}) => ({...item, editionId}),
+    ({id: _id, agencyName: _a, agencyClosedOn: _c, agencies: _all, risk: _r, ...item}) => ({...item, editionId}),
   )
   await annualPlanItems.insertAll(tx, copies)
   for (const {agencyName: _a, agencyClosedOn: _c, ...drop} of await listDroppedAudits(tx.db, from.id))
@@ -248,6 +249,15 @@ async function validatePlanItem(
   const agency = (await listAuditableAgencies(tx.db)).find(({id}) => id === input.agencyId)
   if (!agency) addProblem('agencyId', 'form.choiceUnknown')
   else if (agency.closedOn !== null) addProblem('agencyId', 'audit.problem.agencyClosed')
+  const {otherAgencyIds = []} = input
+  if (otherAgencyIds.length > 0 && isConsulting(input))
+    addProblem('otherAgencyIds', 'engagementAgency.problem.consulting')
+  else {
+    const added = otherAgencyIds.filter((id) => !current?.otherAgencyIds?.includes(id))
+    problems.push(
+      ...(await validateFurtherAgencies(tx.db, 'otherAgencyIds', added, 1 + otherAgencyIds.length - added.length)),
+    )
+  }
   if (input.auditableId !== null) {
     const auditable = await visibleAuditable(tx.db, tx.ability, input.auditableId)
     if (!auditable || auditable.unitId !== plan.unitId || auditable.fiscalYear !== plan.fiscalYear)
@@ -271,8 +281,9 @@ async function validatePlanItem(
   if (problems.length > 0) throw invalid(problems)
 }
 
-const toItemColumns = ({months, auditors, ...rest}: PlanItemValues) => ({
+const toItemColumns = ({months, auditors, otherAgencyIds = [], ...rest}: PlanItemValues) => ({
   ...rest,
+  otherAgencyIds: otherAgencyIds.length > 0 ? JSON.stringify(otherAgencyIds) : null,
   months: JSON.stringify(months),
   auditors: JSON.stringify(auditors),
 })

@@ -58,6 +58,17 @@ export const annualPlanItemFields = {
   auditableId: field.reference({optional: true}),
   what: field.text(240, {label: `${item}.what`, help: `${item}.filledHelp`}),
   agencyId: field.reference({label: 'audit.agency', help: `${item}.filledHelp`}),
+  isRound: field.checkbox({label: 'engagementAgency.field.isRound'}),
+  otherAgencyIds: field.custom(
+    {
+      kind: 'checkboxes',
+      label: 'engagementAgency.field.others',
+      help: 'engagementAgency.help.others',
+      optional: true,
+      shownIf: {field: 'isRound', is: ['yes']},
+    },
+    optionalCheckboxValuesSchema(),
+  ),
   kind: field.select(auditKinds, 'audit.kind', {label: `${item}.kind`}),
   objective: field.textarea(4000, {label: `${item}.objective`, rows: 3}),
   why: field.textarea(4000, {label: `${item}.why`, help: `${item}.whyHelp`, optional: true, rows: 3}),
@@ -73,8 +84,10 @@ export const annualPlanItemFields = {
   orderLetter: field.text(120, {label: `${item}.orderLetter`, optional: true}),
   orderedOn: field.actDay({label: `${item}.orderedOn`, optional: true}),
 }
-export type PlanItemValues = Input<typeof annualPlanItemFields>
-export type PlanItemInput = VersionedInput<typeof annualPlanItemFields>
+export type PlanItemValues = Omit<Input<typeof annualPlanItemFields>, 'isRound' | 'otherAgencyIds'> & {
+  otherAgencyIds?: string[]
+}
+export type PlanItemInput = PlanItemValues & {version: number}
 
 /** Validates that a specially ordered audit states both who ordered it and the order's letter number. */
 export function validateSpecialAuditOrder({orderedBy, orderLetter, orderedOn}: Partial<PlanItemValues>) {

@@ -43,7 +43,7 @@ function buildItemRow(
   return {
     number: at + 1,
     what: item.what,
-    agency: item.agencyName,
+    agency: item.agencies.map(({agencyName}) => agencyName).join(', '),
     carried: item.carriedFromYear ? t('carryOver.from', {year: item.carriedFromYear}) : null,
     fate: fate ? formatCarryOverOutcome(fate, t) : null,
     closed: item.agencyClosedOn === null ? null : t('audit.agencyClosed'),

@@ -171,7 +171,7 @@ async function buildPlanRequest(
   const unitName = say(plan.unitId, (await loadAuditUnitNames(db, [plan.unitId])).get(plan.unitId) ?? '')
   const items = (await listPlanEditionItems(db, edition.id)).map((item) => ({
     ...item,
-    agencyName: say(item.agencyId, item.agencyName),
+    agencyName: item.agencies.map(({agencyId, agencyName}) => say(agencyId, agencyName)).join('\n'),
   }))
   const year = plan.fiscalYear
   const more = edition.number > 1 ? ` ฉบับแก้ไขครั้งที่ ${edition.number - 1}` : ''

@@ -1,6 +1,8 @@
 // The annual audit plan of a fiscal year: its items, its capacity, and the high risks it leaves out. The governor
 // decides on each edition.
+
 import type {Translate} from '#core'
+import {type Json, readJson} from '#lib'
 import {type Day, fiscalYearOf, monthOf} from '#thai'
 
 export const annualPlanApprovalKindName = 'annual-audit-plan'
@@ -50,3 +52,9 @@ export function calculatePlanCapacity(
   const planned = items.reduce((sum, {personDays}) => sum + personDays, 0)
   return {available, asked: planned, reserve: reserveDays, left: available - planned - reserveDays}
 }
+
+/** Lists the agencies that a plan item audits, its first agency first. */
+export const listPlanItemAgencyIds = (item: {agencyId: string; otherAgencyIds?: Json<string[]> | null}): string[] => [
+  item.agencyId,
+  ...readJson(item.otherAgencyIds ?? '[]'),
+]

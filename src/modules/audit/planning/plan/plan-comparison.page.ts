@@ -18,7 +18,7 @@ export function planComparisonPage(
   const money = (items: readonly PlanItemRow[]) => formatBaht(items.reduce((sum, {budget}) => sum + budget, 0))
   const rowOf = (item: PlanItemRow | null, last: PlanItemRow | null, change: 'kept' | 'new' | 'gone') => ({
     what: (item ?? last)?.what ?? '',
-    agency: (item ?? last)?.agencyName ?? '',
+    agency: (item ?? last)?.agencies.map(({agencyName}) => agencyName).join(', ') ?? '',
     was: item && last && item.what !== last.what ? t('audit.comparison.was', {what: last.what}) : null,
     now: item ? t('audit.plan.days', {count: item.personDays}) : null,
     before: last ? t('audit.plan.days', {count: last.personDays}) : null,

@@ -1,13 +1,14 @@
 // The forms for the items of a draft annual plan.
 
 import {z} from 'zod'
-import type {Deps, Translate} from '#core'
+import type {Deps, Reader, Translate} from '#core'
 import {idPattern, notFound, orNotFound, readJson} from '#lib'
 import {withTextCorrection} from '#services/approvals'
 import {createSignerWidgets} from '#services/signatures'
 import {fullName} from '#thai'
-import {type Ctx, field, type Routes} from '#web'
-import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
+import {type Ctx, field, type Input, type Routes} from '#web'
+import {agenciesById, agencyOptions, listAuditableAgencies, listRoundAgencyOptions} from '../../agencies.ts'
+import {askAboutSharedTexts} from '../../fieldwork/agency/engagement-agency.ts'
 import {annualPlanTextCorrection} from '../../from-paper/plan.actions.ts'
 import {recordAuditOrderSigner} from '../../from-paper/signer.actions.ts'
 import {createHasAuditorsCheck} from '../../set-up.ts'
@@ -32,9 +33,38 @@ import {
 } from './plan-forms.ts'
 import {listPlanEditionItems, listPlanOmissions} from './plan-item.store.ts'
 import {listBarredAuditorWarnings, validatePlanStaffing} from './plan-staff.store.ts'
+import {roundCoversArea} from './round-coverage.ts'
 
 const findAuditable = async (ctx: Ctx, {db}: Deps, id: unknown) =>
   idPattern.test(String(id)) ? visibleAuditable(db, ctx.state.caller.ability, String(id)) : undefined
+
+type Typed = Input<typeof annualPlanItemFields>
+
+/** The list of further agencies is sent even while it is hidden, and may repeat the item's own agency. */
+const toValues = ({isRound, otherAgencyIds, ...input}: Typed) => ({
+  ...input,
+  otherAgencyIds: isRound ? [...new Set(otherAgencyIds)].filter((id) => id !== input.agencyId) : [],
+})
+
+/** Asks if a further agency already has its own item for the same audit, or if a text for all agencies names one. */
+async function listRoundQuestions(
+  db: Reader,
+  plan: AnnualPlanWithEdition & {item?: {lineageId: string}},
+  {what, objective, agencyId, otherAgencyIds}: ReturnType<typeof toValues>,
+) {
+  const known = await agenciesById(db)
+  const round = {name: what, agencyId, otherAgencyIds: JSON.stringify(otherAgencyIds)}
+  const twins = (await listPlanEditionItems(db, plan.edition.id)).filter(
+    (it) =>
+      it.lineageId !== plan.item?.lineageId && roundCoversArea(known, round, {name: it.what, agencyId: it.agencyId}),
+  )
+  const agencies = twins.map(({agencyName}) => agencyName).join(', ')
+  const all = [agencyId, ...otherAgencyIds].flatMap((id) => known.get(id) ?? []).map(({name}) => ({agencyName: name}))
+  return [
+    ...(agencies ? [{key: 'engagementAgency.question.twin', values: {agencies}}] : []),
+    ...askAboutSharedTexts(all, [what, objective]),
+  ]
+}
 
 /** The options shared by the forms that add and edit a plan item. */
 const itemForm = (deps: Deps) => ({
@@ -64,6 +94,7 @@ const itemForm = (deps: Deps) => ({
       orderedBy: {...signer, initial: undefined},
       auditableId: buildAuditableAreaSelect(await listYearAuditables(deps.db, unitId, fiscalYear), selected, known),
       agencyId: {options: agencyOptions(known, item?.agencyId ?? null)},
+      otherAgencyIds: {options: listRoundAgencyOptions(known, readJson(item?.otherAgencyIds ?? '[]'))},
       auditors: {
         options: (await visibleAuditors(deps.db, ability)).map((row) => ({value: row.id, label: fullName(row)})),
       },
@@ -71,12 +102,19 @@ const itemForm = (deps: Deps) => ({
   },
   // If an assigned auditor is leaving or is barred from the audit, only ask the user to confirm. A plan that was signed
   // on paper may name such an auditor. Submitting the plan for approval does reject auditors who are leaving.
-  questions: async (plan: AnnualPlanWithEdition & {item?: {lineageId: string}}, input: PlanItemValues) => [
-    ...(await validatePlanStaffing(deps.db, plan, [input])).map(({message}) => message),
+  questions: async (plan: AnnualPlanWithEdition & {item?: {lineageId: string}}, typed: Typed) => [
+    ...(await listRoundQuestions(deps.db, plan, toValues(typed))),
+    ...(await validatePlanStaffing(deps.db, plan, [typed])).map(({message}) => message),
     ...(await listBarredAuditorWarnings(
       deps.db,
       plan,
-      [{...input, lineageId: plan.item?.lineageId}],
+      [
+        {
+          ...typed,
+          agencies: [typed.agencyId, ...toValues(typed).otherAgencyIds].map((agencyId) => ({agencyId})),
+          lineageId: plan.item?.lineageId,
+        },
+      ],
       deps.clock.today(),
     )),
   ],
@@ -107,7 +145,7 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
     },
     version: () => 0,
     async run(tx, plan, input, {version}) {
-      const id = await addAnnualPlanItem(tx, plan.id, {...input, version})
+      const id = await addAnnualPlanItem(tx, plan.id, {...toValues(input), version})
       await recordAuditOrderSigner(tx, deps, plan, input)
       return id
     },
@@ -123,10 +161,16 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
     },
     ...itemForm(deps),
     merges: true,
-    values: ({item}) => ({...item, months: readJson(item.months), auditors: readJson(item.auditors)}),
+    values: ({item}) => ({
+      ...item,
+      months: readJson(item.months),
+      auditors: readJson(item.auditors),
+      isRound: item.otherAgencyIds !== null,
+      otherAgencyIds: readJson(item.otherAgencyIds ?? '[]'),
+    }),
     version: ({item}) => item.version,
     async run(tx, {item, ...plan}, input, {version}) {
-      await changeAnnualPlanItem(tx, plan.id, item.id, {...input, version})
+      await changeAnnualPlanItem(tx, plan.id, item.id, {...toValues(input), version})
       await recordAuditOrderSigner(tx, deps, plan, input, item)
     },
     flash: 'audit.said.edited',

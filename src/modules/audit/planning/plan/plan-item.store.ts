@@ -1,10 +1,15 @@
 import {sql} from 'kysely'
 import {type Ability, inBatches, type Reader, visible, type Writer, withEvents} from '#core'
+import {pluckIds} from '#lib'
 import {fiscalYearEndSql} from '#modules/personnel'
-import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
+import type {Day} from '#thai'
+import {agenciesById} from '../../agencies.ts'
+import {loadAgencyNamesAsOf, selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import type {AuditableTable, PlanItemTable} from '../../tables.ts'
 import {auditableLineageId} from '../universe/auditable.ts'
 import {annualPlanEventOptions} from './annual-audit-plan.store.ts'
+import {listPlanItemAgencyIds} from './annual-audit-plan.ts'
+import {roundCoversArea} from './round-coverage.ts'
 
 /**
  * The items of annual plan editions. Their events are recorded on the plan, to which an item is linked through its
@@ -15,14 +20,21 @@ export const annualPlanItems = withEvents('planItem', {
   own: ['version'],
   as: {kind: 'auditKind', auditors: 'auditorId'},
   known: ['what'],
-  lists: ['months', 'auditors'],
+  lists: ['months', 'auditors', 'otherAgencyIds'],
   unlogged: ['editionId', 'lineageId', 'position'],
 })
 
-export type PlanItemRow = PlanItemTable & {agencyName: string; agencyClosedOn: string | null; risk: number | null}
+/** `agencies` lists all agencies of the item, beginning with its own. */
+export type PlanItemRow = PlanItemTable & {
+  agencies: {agencyId: string; agencyName: string}[]
+  agencyName: string
+  agencyClosedOn: string | null
+  risk: number | null
+}
 
 /** Lists an edition's items in order, each with its agency and the risk score of its auditable area. */
 export async function listPlanEditionItems(db: Reader, editionId: string): Promise<PlanItemRow[]> {
+  const namesOn = sql<Day>`coalesce(edition.earlier_on, edition.approved_on, ${fiscalYearEndSql('plan.fiscalYear')})`
   const rows = await db
     .selectFrom('planItem')
     .innerJoin('unit as agency', 'agency.id', 'planItem.agencyId')
@@ -32,16 +44,23 @@ export async function listPlanEditionItems(db: Reader, editionId: string): Promi
     .innerJoin('annualAuditPlan as plan', 'plan.id', 'edition.planId')
     .selectAll('planItem')
     .select('auditable.risk')
-    .select(
-      selectAgencyColumnsAsOf(
-        sql`coalesce(edition.earlier_on, edition.approved_on, ${fiscalYearEndSql('plan.fiscalYear')})`,
-      ),
-    )
+    .select([...selectAgencyColumnsAsOf(namesOn), namesOn.as('namesOn')])
     .where('planItem.editionId', '=', editionId)
     .orderBy('planItem.position')
     .orderBy('planItem.id')
     .execute()
-  return rows.map(withAgencyName)
+  const names = await loadAgencyNamesAsOf(
+    db,
+    rows.flatMap((row) => listPlanItemAgencyIds(row).slice(1)),
+    rows[0]?.namesOn ?? '',
+  )
+  return rows.map(withAgencyName).map(({namesOn: _, ...row}) => ({
+    ...row,
+    agencies: listPlanItemAgencyIds(row).map((agencyId, at) => ({
+      agencyId,
+      agencyName: at === 0 ? row.agencyName : (names.get(agencyId) ?? ''),
+    })),
+  }))
 }
 
 /** Loads the auditable area of each item of an edition, keyed by item ID. */
@@ -81,6 +100,18 @@ export const auditDropReasonSql = sql<string | null>`(select min(plan_drop.reaso
   and (coalesce(old_thing.origin_id, old_thing.id) = auditable.origin_id or (old_item.agency_id = auditable.agency_id
     and replace(coalesce(old_thing.name, old_item.what), ' ', '') = replace(auditable.name, ' ', ''))))`
 
+/** Selects the plan items with several agencies. `name` is that of the item's area, or else the item's own. */
+const listRoundItems = (db: Reader) =>
+  db
+    .selectFrom('planItem')
+    .leftJoin('auditable', 'auditable.id', 'planItem.auditableId')
+    .select([
+      'planItem.agencyId',
+      'planItem.otherAgencyIds',
+      ({fn}) => fn.coalesce('auditable.name', 'planItem.what').as('name'),
+    ])
+    .where('planItem.otherAgencyIds', 'is not', null)
+
 /** Lists the year's high-risk areas within the unit's remit that the edition omits, each with its reason, if any. */
 export async function listOmittedHighRisks(
   db: Reader,
@@ -114,31 +145,38 @@ export async function listOmittedHighRisks(
     .orderBy('auditable.risk', 'desc')
     .orderBy('auditable.id')
     .execute()
-  return rows.map(withAgencyName)
+  const rounds = rows.length > 0 ? await listRoundItems(db).where('planItem.editionId', '=', editionId).execute() : []
+  const known = await agenciesById(db)
+  return rows.map(withAgencyName).filter((area) => !rounds.some((item) => roundCoversArea(known, item, area)))
 }
 
 export type OmittedHighRiskArea = Awaited<ReturnType<typeof listOmittedHighRisks>>[number]
 
 /** Lists the plans of any year that contain an audit of this area, latest first. */
-export const listPlansAuditingArea = (db: Reader, ability: Ability, area: AuditableTable) =>
-  db
+export async function listPlansAuditingArea(db: Reader, ability: Ability, area: AuditableTable) {
+  const known = await agenciesById(db)
+  const rounds = await listRoundItems(db).select('planItem.id').execute()
+  const roundIds = pluckIds(rounds.filter((item) => roundCoversArea(known, item, area)))
+  return db
     .selectFrom('planItem')
-    .innerJoin('auditable', 'auditable.id', 'planItem.auditableId')
+    .leftJoin('auditable', 'auditable.id', 'planItem.auditableId')
     .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
     .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
     .select(['planEdition.planId', 'annualAuditPlan.fiscalYear', 'planItem.what'])
     .distinct()
-    .where('auditable.unitId', '=', area.unitId)
+    .where('annualAuditPlan.unitId', '=', area.unitId)
     .where((where) =>
       where.or([
         where('auditable.id', '=', auditableLineageId(area)),
         where('auditable.originId', '=', auditableLineageId(area)),
         where.and({'auditable.agencyId': area.agencyId, 'auditable.name': area.name}),
+        where('planItem.id', 'in', ['', ...roundIds]),
       ]),
     )
     .where(visible(ability, 'read', 'AnnualAuditPlan', 'annualAuditPlan'))
     .orderBy('annualAuditPlan.fiscalYear', 'desc')
     .execute()
+}
 
 export async function listApprovedPlanItems(db: Reader, unitId: string, year: number) {
   const edition = await db

@@ -67,7 +67,7 @@ export async function hasAuditorUntilYearEnd(db: Reader, {unitId, fiscalYear}: P
 }
 
 export type PlannedAuditWithStaff = Staffed &
-  Pick<PlanItemTable, 'what' | 'agencyId' | 'kind'> & {lineageId?: string | undefined}
+  Pick<PlanItemTable, 'what' | 'agencyId' | 'kind'> & {lineageId?: string | undefined; agencies?: {agencyId: string}[]}
 
 /**
  * Adds a `barred` list to each plan item: the assigned auditors who may not do that audit because they are not
@@ -86,10 +86,11 @@ export async function withBarredAuditors(
   )
   const all = items.map((item) => {
     const {lineageId, agencyId, kind, months} = item
+    const agencyIds = (item.agencies ?? [item]).map((each) => each.agencyId)
     const opened = engagements.find(({id, planItemId, cancelledOn}) => (planItemId ?? id) === lineageId && !cancelledOn)
     const firstDay = firstPlannedMonth(fiscalYear, months)?.fromDay ?? today
     const startedOn = firstDay > today ? firstDay : today
-    return {item, opened, audit: opened ?? {id: '', unitId, agencyId, kind, startedOn}}
+    return {item, opened, audit: opened ?? {id: '', unitId, agencyId, agencyIds, kind, startedOn}}
   })
   const ids = [...new Set(items.flatMap(({auditors}) => auditors))]
   const recordsOf = await loadImpairmentRecords(

@@ -93,6 +93,8 @@ export type PlanItemTable = {
   position: number
   what: string
   agencyId: string
+  /** The further agencies that are audited with the same programme. */
+  otherAgencyIds: Json<string[]> | null
   auditableId: string | null
   kind: string
   objective: string

@@ -2,10 +2,12 @@ import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} fr
 import {withNamesOnDate} from '#modules/personnel'
 import {addDays, addMonths, type Day, fullName} from '#thai'
 import {agencyColumns, engagementAgencyColumns, loadAgencyNamesAsOf, withAgencyName} from '../../agency.store.ts'
+import {listAuditedAgencies, loadRoundAgencyIds} from '../../fieldwork/agency/engagement-agency.store.ts'
+import {findVisitSpan} from '../../fieldwork/agency/engagement-agency.ts'
 import type {EngagementMemberTable, EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
 import {slotCounts} from './superseded.store.ts'
-import type {DateSpan} from './working-time.ts'
+import {type DateSpan, intersectSpans} from './working-time.ts'
 
 export const engagementSlots = withEvents('engagementSlot', {
   subject: 'Engagement',
@@ -70,15 +72,37 @@ export async function listUnitSlots(
     .orderBy('engagementSlot.fromDay')
     .orderBy('engagementSlot.id')
     .execute()
-  if (toDay >= today) return rows.map(withAgencyName).map(toNamedSlot)
+  if (toDay >= today) return withRoundVisits(db, rows.map(withAgencyName).map(toNamedSlot))
   const agencies = await loadAgencyNamesAsOf(
     db,
     rows.map(({agencyId}) => agencyId),
     toDay,
   )
-  return (await withNamesOnDate(db, rows, toDay, ({officialId}) => officialId))
+  const named = (await withNamesOnDate(db, rows, toDay, ({officialId}) => officialId))
     .map(withAgencyName)
     .map((row) => toNamedSlot({...row, agencyName: agencies.get(row.agencyId) ?? row.agencyName}))
+  return withRoundVisits(db, named)
+}
+
+/** Gives each slot of a round the agencies that are visited in its period, and names them all. */
+async function withRoundVisits<Slot extends DateSpan & {engagementId: string; agencyName: string}>(
+  db: Reader,
+  slots: Slot[],
+): Promise<(Slot & {visits?: (DateSpan & {agencyName: string})[]})[]> {
+  const rounds = await loadRoundAgencyIds(db)
+  return Array.fromAsync(slots, async (slot) => {
+    if (!rounds.has(slot.engagementId)) return slot
+    const agencies = await listAuditedAgencies(db, slot.engagementId)
+    const visits = agencies.flatMap(({agencyName, ...agency}) => {
+      const span = intersectSpans(findVisitSpan(agency) ?? slot, slot)
+      return span ? {agencyName, ...span} : []
+    })
+    return {
+      ...slot,
+      visits,
+      agencyName: (visits.length > 0 ? visits : agencies).map(({agencyName}) => agencyName).join(', '),
+    }
+  })
 }
 
 export async function visibleSlot(db: Reader, ability: Ability, id: string, today: Day): Promise<SlotRow | undefined> {
@@ -112,7 +136,7 @@ export async function listAuditorCalendarSlots(
     .where('engagementSlot.toDay', '>=', days.from)
     .where(slotCounts(db, 'engagementSlot', today))
     .execute()
-  return rows[0] ? trimSlotsAtDeparture(db, rows[0].unitId, rows.map(withAgencyName)) : []
+  return rows[0] ? trimSlotsAtDeparture(db, rows[0].unitId, await withRoundVisits(db, rows.map(withAgencyName))) : []
 }
 
 /** Locks an auditor's row, so that two concurrent requests cannot both book the same free days. */

@@ -6,7 +6,7 @@ import {isTeamMember} from '../../fieldwork/team/team.store.ts'
 import {buildAccountWithoutOfficialError} from '../../set-up.ts'
 import {sumMinutesWorkedOn, workHours} from './work.store.ts'
 import type {HoursInput} from './work-hours.fields.ts'
-import {isHoursEntryRemovable} from './work-hours.ts'
+import {isHoursEntryRemovable, maxMinutesPerDay} from './work-hours.ts'
 
 const canLead = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability, 'lead', 'Engagement', engagement)
 
@@ -15,7 +15,12 @@ const canLead = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability
  * @throws Refusal forbidden: the hours are another person's; invalid: the date is in the future, the auditor was not on
  * the team then, or the day would exceed 24 hours
  */
-export async function recordHours(tx: Tx, engagementId: string, input: HoursInput): Promise<string> {
+export async function recordHours(
+  tx: Tx,
+  engagementId: string,
+  input: HoursInput,
+  origin: {isSpread?: 1} = {},
+): Promise<string> {
   const engagement = await lockEngagementForTeam(tx, engagementId)
   const own = tx.actor.officialId
   const officialId = input.officialId ?? own
@@ -24,7 +29,7 @@ export async function recordHours(tx: Tx, engagementId: string, input: HoursInpu
   const problems = await validateWorkHours(tx, engagement, officialId, input)
   if (problems.length > 0) throw invalid(problems)
   const {workedOn: day, hours: minutes, what} = input
-  const row = {engagementId, unitId: engagement.unitId, officialId, workedOn: day, minutes, what}
+  const row = {engagementId, unitId: engagement.unitId, officialId, workedOn: day, minutes, what, ...origin}
   return workHours.add(tx, row, 'recorded', {after: {hours: minutes / 60}})
 }
 
@@ -43,7 +48,7 @@ async function validateWorkHours(
     !(await isTeamMember(tx.db, engagement.id, officialId, day))
   )
     addProblem('workedOn', 'programme.problem.notOnTeamThen')
-  if ((await sumMinutesWorkedOn(tx.db, officialId, day)) + hours > 24 * 60)
+  if ((await sumMinutesWorkedOn(tx.db, officialId, day)) + hours > maxMinutesPerDay)
     addProblem('hours', 'programme.problem.overDay')
   return problems
 }

@@ -18,6 +18,7 @@ import {
   loadRequestedEngagement,
   programmeEngagementCrumbs,
 } from '../../fieldwork/programme/programme-loaders.ts'
+import {actualDaysPath, takesActualDays} from './actual-days.ts'
 import {recordHours, workHoursWithdrawal} from './work-hours.actions.ts'
 import {workHoursFields} from './work-hours.fields.ts'
 import {formatHours, formatWorkDays, hoursPath, isHoursEntryRemovable, totalWorkByAuditor} from './work-hours.ts'
@@ -36,6 +37,7 @@ function hoursPage({engagement, file}: EngagementWithDetails, reader: PageViewer
       days: formatWorkDays(minutes),
       planned: engagement.personDays,
     }),
+    team: works && leads && takesActualDays(engagement) ? actualDaysPath(engagement.id) : null,
     add: works ? `${base}/new` : null,
     people: totalWorkByAuditor(file.small).map(({name, minutes: own, plannedDays}) => ({
       name,
@@ -48,7 +50,7 @@ function hoursPage({engagement, file}: EngagementWithDetails, reader: PageViewer
       workedOn: row.fromDay,
       name: row.whoName,
       hours: formatHours(Number(row.amount ?? 0)),
-      what: row.words,
+      what: row.words ?? t('actualDays.what'),
       removal:
         works && (leads || row.who === actor.officialId) && isHoursEntryRemovable(row.fromDay ?? '', today)
           ? `${base}/${row.id}/removal`

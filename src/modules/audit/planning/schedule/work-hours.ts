@@ -6,7 +6,9 @@ import type {EngagementDetailRow} from '../../fieldwork/engagement/engagement-fi
 export const hoursPath = (engagementId: string): string => `${engagementPath(engagementId)}/hours`
 
 /** A working day of one person: seven hours, from 8.30 to 16.30 with an hour's break. */
-const minutesPerWorkingDay = 7 * 60
+export const minutesPerWorkingDay = 7 * 60
+
+export const maxMinutesPerDay = 24 * 60
 
 /** The number of days after the work date during which an entry of hours can be deleted. */
 const removableDays = 30

@@ -1,10 +1,14 @@
 // Queries for a year's schedulable work (open engagements, and plan items without an engagement) and for the hours
 // worked.
+
 import {type Ability, type Reader, visible, withEvents} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {agencyColumns, withAgencyName} from '../../agency.store.ts'
+import {loadRoundAgencyIds} from '../../fieldwork/agency/engagement-agency.store.ts'
+import {formatAgenciesBriefly} from '../../fieldwork/agency/engagement-agency.ts'
 import {listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {listPlanItemAgencyIds} from '../plan/annual-audit-plan.ts'
 import {listApprovedPlanItems, type PlanItemRow} from '../plan/plan-item.store.ts'
 import {listSchedulableEngagements} from './schedule.store.ts'
 
@@ -38,6 +42,7 @@ export async function listSchedulableWork(db: Reader, ability: Ability, unitId: 
   const items = await listApprovedPlanItems(db, unitId, year)
   const unopened = new Set((await listUnopenedPlanItems(db, unitId, year)).map(({lineageId}) => lineageId))
   const toPlace = await listSchedulableEngagements(db, ability, unitId, year, today)
+  const rounds = await loadRoundAgencyIds(db)
   const open = openEngagements(db, ability, unitId, year)
   const members = await open
     .innerJoin('engagementMember as member', 'member.engagementId', 'engagement.id')
@@ -58,6 +63,8 @@ export async function listSchedulableWork(db: Reader, ability: Ability, unitId: 
       return {
         ...row,
         ...planned,
+        agencyIds: rounds.get(row.id) ?? [row.agencyId],
+        agencyName: formatAgenciesBriefly(row.agencyName, (rounds.get(row.id)?.length ?? 1) - 1),
         unitId,
         what: `engagement.${row.id}`,
         unplaced: days ? days.personDays - days.placed : 0,
@@ -76,7 +83,8 @@ export async function listSchedulableWork(db: Reader, ability: Ability, unitId: 
         title: item.what,
         kind: item.kind,
         agencyId: item.agencyId,
-        agencyName: item.agencyName,
+        agencyIds: listPlanItemAgencyIds(item),
+        agencyName: formatAgenciesBriefly(item.agencyName, item.agencies.length - 1),
         startedOn: null,
         fiscalYear: year,
         unitId,
@@ -92,8 +100,8 @@ export const workHours = withEvents('workHours', {
   event: 'audit.hours',
   own: ['recordedAt', 'recordedByName'],
   as: {officialId: 'auditorId', what: 'workDone'},
-  // The event records hours instead of minutes.
-  unlogged: ['minutes'],
+  // The event records hours instead of minutes, and spread hours have an event for their total.
+  unlogged: ['minutes', 'isSpread'],
 })
 
 /** The minutes somebody worked on a day, on all engagements together. */

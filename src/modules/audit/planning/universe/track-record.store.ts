@@ -1,7 +1,11 @@
 // Loads the audit history of a unit's auditable areas. Anyone who may read the audit universe may read this data.
+
 import {awaitAll, cached, inBatches, type Reader, withEvents} from '#core'
+import {pluckIds} from '#lib'
+import {agenciesById} from '../../agencies.ts'
 import {openFindingStates} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {AuditableTable} from '../../tables.ts'
+import {isSameSubject} from '../plan/round-coverage.ts'
 import {auditableLineageId} from './auditable.ts'
 import {
   type AuditableIdentity,
@@ -39,6 +43,7 @@ const listPlannedAudits = (db: Reader, unitId: string) =>
     .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
     .innerJoin('auditable', 'auditable.id', 'planItem.auditableId')
     .select(({fn}) => fn.coalesce('auditable.originId', 'auditable.id').as('line'))
+    .select(['auditable.agencyId', 'auditable.name'])
     .where('planEdition.state', 'in', ['approved', 'superseded'])
     .orderBy('planEdition.number')
     .execute()
@@ -48,6 +53,7 @@ const listLinkedAudits = (db: Reader, unitId: string) =>
     .innerJoin('auditTie', 'auditTie.engagementId', 'engagement.id')
     .innerJoin('auditable', 'auditable.id', 'auditTie.auditableId')
     .select(({fn}) => fn.coalesce('auditable.originId', 'auditable.id').as('line'))
+    .select('auditable.agencyId')
     .execute()
 
 const openFindings = (db: Reader, unitId: string) =>
@@ -55,8 +61,8 @@ const openFindings = (db: Reader, unitId: string) =>
 
 const openByEngagement = (db: Reader, unitId: string) =>
   openFindings(db, unitId)
-    .select(({fn}) => ['engagementId', fn.countAll<number>().as('count')])
-    .groupBy('engagementId')
+    .select(({fn}) => ['engagementId', 'agencyId', fn.countAll<number>().as('count')])
+    .groupBy(['engagementId', 'agencyId'])
     .execute()
 
 async function listExternalFindings(db: Reader, unitId: string): Promise<AuditHistorySources['others']> {
@@ -73,6 +79,38 @@ async function listExternalFindings(db: Reader, unitId: string): Promise<AuditHi
     ...found,
     money: Math.max(damage ?? 0, wronglyPaid ?? 0, toReturn ?? 0),
   }))
+}
+
+/** Lists the areas that the unit's rounds cover at each agency that was really audited. */
+async function listAreasOfRounds(db: Reader, unitId: string, planned: Awaited<ReturnType<typeof listPlannedAudits>>) {
+  const all = await auditsOfUnit(db, unitId)
+    .innerJoin('engagementAgency as part', 'part.engagementId', 'engagement.id')
+    .select(['part.agencyId', 'part.withdrawnOn', 'part.toDay', 'engagement.agencyId as firstId'])
+    .where('part.isAudited', '=', 1)
+    .where(
+      'engagement.id',
+      'in',
+      db.selectFrom('engagementAgency').select('engagementId').where('isAudited', '=', 1).where('position', '>', 0),
+    )
+    .execute()
+  if (all.length === 0) return {rounds: new Set<string>(), covered: []}
+  const areas = await db
+    .selectFrom('auditable')
+    .select(['agencyId', 'name', ({fn}) => fn.coalesce('originId', 'id').as('line')])
+    .distinct()
+    .where('unitId', '=', unitId)
+    .where('agencyId', 'in', [...new Set(all.map(({agencyId}) => agencyId))])
+    .execute()
+  const agencies = await agenciesById(db)
+  const areasOf = Map.groupBy(areas, ({agencyId}) => agencyId)
+  const covered = all.flatMap(({withdrawnOn, toDay, firstId, ...audit}) => {
+    const subject = planned.find(({id}) => id === audit.id) ?? {name: audit.title, agencyId: firstId}
+    const same = withdrawnOn
+      ? []
+      : (areasOf.get(audit.agencyId) ?? []).filter((area) => isSameSubject(agencies, subject, area))
+    return same.map(({line}) => ({...audit, auditedOn: audit.auditedOn && (toDay ?? audit.auditedOn), line}))
+  })
+  return {rounds: new Set(pluckIds(all)), covered}
 }
 
 async function listAreasInLineages(db: Reader, lineages: string[]): Promise<AuditableIdentity[]> {
@@ -95,11 +133,19 @@ export const loadAuditHistoryLookup = cached(async (db: Reader, unitId: string):
     open: openByEngagement(db, unitId),
     others: listExternalFindings(db, unitId),
   })
-  const open = new Map(read.open.map(({engagementId, count}) => [engagementId, Number(count)]))
-  const audits = [...new Map(read.planned.map((audit) => [audit.id, audit])).values(), ...read.tied].map((audit) => ({
-    ...audit,
-    open: open.get(audit.id) ?? 0,
-  }))
+  const planned = [...new Map(read.planned.map((audit) => [audit.id, audit])).values()]
+  const {rounds, covered} = await listAreasOfRounds(db, unitId, planned)
+  const openOf = Map.groupBy(read.open, ({engagementId}) => engagementId)
+  const agencies = await agenciesById(db)
+  const audits = [...planned.filter(({id}) => !rounds.has(id)), ...covered, ...read.tied].map(
+    ({id, title, fiscalYear, auditedOn, line, agencyId}) => {
+      // In a round, an area has only the findings of its own agency.
+      const own = (openOf.get(id) ?? []).filter(
+        (it) => !rounds.has(id) || [it.agencyId, agencies.get(it.agencyId)?.officeId].includes(agencyId),
+      )
+      return {id, title, fiscalYear, auditedOn, line, open: own.reduce((sum, {count}) => sum + Number(count), 0)}
+    },
+  )
   const lineages = new Set([...audits, ...others].flatMap(({line}) => line ?? []))
   return buildAuditHistoryLookup({audits, others, kin: await listAreasInLineages(db, [...lineages])})
 })
@@ -123,7 +169,20 @@ export const listAuditAreaLinks = (db: Reader, auditable: AuditableTable) =>
 /** Lists the audits at an area's agency and the audits whose IDs are in `extraIds`, latest first. */
 export const listAuditsAtAreaAgency = (db: Reader, {unitId, agencyId}: AuditableTable, extraIds: readonly string[]) =>
   auditsOfUnit(db, unitId)
-    .where((where) => where.or([where('agencyId', '=', agencyId), ...extraIds.map((id) => where('id', '=', id))]))
+    .where((where) =>
+      where.or([
+        where(
+          'id',
+          'in',
+          db
+            .selectFrom('engagementAgency')
+            .select('engagementId')
+            .where('agencyId', '=', agencyId)
+            .where('withdrawnOn', 'is', null),
+        ),
+        ...extraIds.map((id) => where('id', '=', id)),
+      ]),
+    )
     .orderBy('id', 'desc')
     .execute()
 

@@ -53,6 +53,7 @@ async function paperIn(deps: Deps, {unitId}: AuditUnitIds, engagementId: string,
   const row: WorkingPaperTable = {
     ...{id, engagementId, unitId, procedureId: null, reference: id, referenceKey: id, title: 'ตรวจนับ'},
     ...{
+      agencyResults: null,
       purpose: null,
       source: null,
       sample: null,

@@ -45,6 +45,7 @@ const file = fc
     return {
       engagement,
       small,
+      agencies: [],
       procedures: [],
       signOffs: [],
       matrix: [],
@@ -115,6 +116,7 @@ test('every unmet prerequisite of an engagement links to a page or anchor that e
     ({
       engagement: {id: 'งาน', kind, state: 'planned', ...none},
       small,
+      agencies: [],
       procedures: [],
       signOffs: [],
       matrix: [],

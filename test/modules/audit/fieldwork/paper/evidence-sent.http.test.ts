@@ -37,7 +37,8 @@ test('a file uploaded by the auditee can be linked as evidence, with its origin 
   )
   const paper = await postAndAssertAccepted(t, auditor, `${path}/papers`, {...workingPaperInput, reference: 'A-1'})
   const form = (await readPageJson(auditor, paper)).useSent
-  const offered = async (at: string): Promise<Choice[]> => (await readPageJson(chief, at)).form.fields.sent.options
+  const offered = async (at: string): Promise<Choice[]> =>
+    (await readPageJson(chief, at)).form.fields.sent?.options ?? []
   const options = await offered(form)
   t.deepEqual(
     options.map(({label}) => label),
@@ -61,7 +62,13 @@ test('a file uploaded by the auditee can be linked as evidence, with its origin 
   t.is((await reviewer.client.get(evidence[0].href)).text, 'เนื้อหาของ สัญญา.txt')
   t.is((await reviewer.client.get(`/files/${sent[2]}`)).status, 404)
   for (const who of [contact, stranger]) t.is((await who.client.get(evidence[0].href)).status, 404)
+  const second = await postAndAssertAccepted(t, auditor, `${path}/papers`, {...workingPaperInput, reference: 'A-2'})
+  await postAndAssertAccepted(t, auditor, `${second}/evidence/sent`, {reused: evidence[0].id})
   await postAndAssertAccepted(t, auditor, evidence[0].removal.action)
+  const [reused] = (await readPageJson(auditor, second)).evidence
+  t.is(reused.origin, evidence[0].origin)
+  t.is((await reviewer.client.get(reused.href)).text, 'เนื้อหาของ สัญญา.txt')
+  await postAndAssertAccepted(t, auditor, reused.removal.action)
   t.deepEqual(await stored(), before, 'nothing was copied, and the agency keeps what it sent')
 
   const later = async (agency: string) => {

@@ -1,12 +1,17 @@
 import {request} from 'node:http'
 import test from 'ava'
-import {createExternalPeer, setUpWorkingPaperOffice} from '../../../../support/modules/audit/working-papers.ts'
+import {
+  createEngagementInState,
+  createExternalPeer,
+  setUpWorkingPaperOffice,
+  workingPaperInput,
+} from '../../../../support/modules/audit/working-papers.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 
 const pdf = (text: string) => Buffer.concat([sampleFileBytes.pdf, Buffer.from(`% ${text}\n`)])
 const file = (name: string, bytes: Buffer) => ({field: 'file', name, bytes})
 
-test('evidence is stored with its hash, and a duplicate file is rejected with the working paper that already has it', async (t) => {
+test('evidence is stored with its hash, and a working paper rejects a file that it already has', async (t) => {
   const {auditor, paper, read} = await setUpWorkingPaperOffice(t)
   const first = await paper()
   const second = await paper()
@@ -16,10 +21,10 @@ test('evidence is stored with its hash, and a duplicate file is rejected with th
   t.like(kept, {name: 'ใบสำคัญ.pdf', edition: 'ฉบับที่ 1'})
   t.is(kept.sha256.length, 64)
   t.is(kept.hash, kept.sha256.slice(0, 12))
-  const again = await auditor.client.upload(`${second}/evidence`, {}, file('ชื่ออื่น.pdf', bytes))
+  const again = await auditor.client.upload(`${first}/evidence`, {}, file('ชื่ออื่น.pdf', bytes))
   t.is(again.status, 422)
   t.regex(again.text, /แนบอยู่แล้วในกระดาษทำการ A-1/)
-  t.is((await read(auditor, second)).evidence.length, 0)
+  t.is((await read(auditor, first)).evidence.length, 1)
   t.is((await auditor.client.upload(`${second}/evidence`, {}, file('x.pdf', sampleFileBytes.exe))).status, 422)
   t.is((await auditor.client.post(`${second}/evidence`, {})).status, 422, 'no file is told at the field')
 })
@@ -95,4 +100,48 @@ test('an interrupted upload of a large evidence file stores nothing and can be r
     'and it can be sent again',
   )
   t.is((await read(auditor, path)).evidence.length, 1)
+})
+
+test('a file of another working paper is added without a copy, and replacing it there leaves this paper signed', async (t) => {
+  const {deps, auditor, chief, unit, id, paper, sign, review, read} = await setUpWorkingPaperOffice(t)
+  const [first, second] = [await paper(), await paper()]
+  await auditor.client.upload(`${first}/evidence`, {}, file('ก.pdf', pdf('เดิม')))
+  const form = (await read(auditor, second)).useSent
+  const [option] = (await read(auditor, form)).form.fields.reused.options
+  t.like(option, {label: 'ก.pdf', help: 'เป็นหลักฐานของกระดาษทำการ A-1'})
+  const other = await createEngagementInState(deps, unit, id('สำนักงานที่ดินจังหวัดมุกดาหาร'), 'fieldwork')
+  const foreign = await chief.client.post(`/audit/engagements/${other}/papers`, {
+    ...workingPaperInput,
+    reference: 'A-1',
+  })
+  t.is((await chief.client.post(`${foreign.location}/evidence/sent`, {reused: option.value})).status, 422)
+  t.is((await auditor.client.post(form, {reused: option.value})).status, 303)
+  t.is((await auditor.client.post(form, {reused: option.value})).status, 422, 'once')
+  t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
+  await sign(auditor, second)
+  await review(chief, second)
+  const signed = await read(auditor, second)
+  t.is(signed.signatures.length, 2)
+
+  const [{replace, href}] = (await read(auditor, first)).evidence
+  t.regex((await read(auditor, replace)).lead, /กระดาษทำการ A-2 ยังใช้ไฟล์เดิม/)
+  t.is((await auditor.client.upload(replace, {}, file('ข.pdf', pdf('ใหม่')))).status, 303)
+  const {badge, evidence, signatures} = signed
+  t.like(await read(auditor, second), {badge, evidence, signatures})
+  t.is(evidence[0].href, href)
+})
+
+test('a shared file outlives the paper that first had it, and is deleted when the last paper removes it', async (t) => {
+  const {deps, auditor, chief, engagementId, paper, read} = await setUpWorkingPaperOffice(t)
+  const [first, second] = [await paper(), await paper()]
+  for (const each of [first, second]) await auditor.client.upload(`${each}/evidence`, {}, file('ก.pdf', pdf('ร่วม')))
+  const files = () => deps.db.selectFrom('file').select('id').execute()
+  t.is((await files()).length, 1)
+  const remove = async (path: string) => auditor.client.post((await read(auditor, path)).evidence[0].removal.action)
+  t.is((await remove(first)).status, 303)
+  t.is((await auditor.client.post(`${first}/removal`)).status, 303)
+  const peer = await createExternalPeer(deps, engagementId, chief.client)
+  t.regex((await peer.client.get((await read(auditor, second)).evidence[0].href)).text, /% ร่วม/)
+  t.is((await remove(second)).status, 303)
+  t.deepEqual(await files(), [])
 })

@@ -164,11 +164,13 @@ test('another agency opens the letter that sent its finding, and the audited age
   const {head, stranger, ofLand, sendFirst, send} = await setUp(t)
   await sendFirst()
   await send(ofLand)
-  const {letters} = await readPageJson(stranger, `/audits/findings/${ofLand}`)
+  const [{href}] = (await readPageJson(stranger, '/audits')).items
+  const {letters, facts} = await readPageJson(stranger, href)
+  t.notRegex(JSON.stringify(facts), /แจ้งเข้าตรวจ|มห 1/)
   t.like(letters, [{letter: `มห ${ofLand}`}])
   t.deepEqual(titlesIn(await fetchPageText(stranger, letters[0].href)), [titles[1]])
   t.is((await head.client.get(letters[0].href)).status, 404)
-  t.is((await stranger.client.get(`/audits/findings/${ofLand}/letters?name=result`)).status, 404)
+  t.is((await stranger.client.get(`${href}/letters?name=notice`)).status, 404)
 })
 
 test('a finding that is sent after the report’s orders were saved gets a proposed order, unlike one that was left out', async (t) => {

@@ -431,6 +431,27 @@ test('the results form needs a result and its evidence, takes the rest from the 
   t.is(Object.keys((await open(auditor, `${engagement}/results`)).shown).filter((it) => /^result-/.test(it)).length, 1)
 })
 
+test('a file that is uploaded once on the results form is the evidence for signing each ticked procedure', async (t) => {
+  const {auditor, engagement, ofRow, deps} = await officeInFieldwork(t)
+  const form = await open(auditor, `${engagement}/results`)
+  const sharedFor = (await readPageJson(auditor, `${engagement}/programme`)).items.map(({id}: {id: string}) => id)
+  const results = {...ofRow(0, {result: 'ครบ'}), ...ofRow(1, {result: 'ถูกต้อง'})}
+  t.deepEqual(wrongFields(await form.upload(results, 'sharedFiles')), ['sharedFor'])
+  t.deepEqual(wrongFields(await form.upload({...results, sharedFor: 'x'}, 'sharedFiles')), ['sharedFor'])
+  t.deepEqual(wrongFields(await form.post({...results, sharedFor})), ['sharedFiles'])
+  const program = {field: 'sharedFiles', name: 'x.pdf', bytes: sampleFileBytes.exe}
+  const refused = await auditor.client.upload(`${engagement}/results`, {...form.shown, ...results, sharedFor}, program)
+  t.deepEqual(wrongFields(refused), ['sharedFiles'])
+  const signed = {...results, sign: 'yes'}
+  t.deepEqual(wrongFields(await form.upload({...signed, sharedFor: sharedFor[0]}, 'sharedFiles')), ['source'])
+  t.is((await form.upload({...signed, sharedFor}, 'sharedFiles')).status, 303)
+  const [file, ...copies] = await deps.db.selectFrom('file').select('id').where('name', '=', 'ก.pdf').execute()
+  t.deepEqual(copies, [])
+  const papers = deps.db.selectFrom('workingPaper').innerJoin('evidence', 'evidence.paperId', 'workingPaper.id')
+  const paper = {state: 'prepared', fileId: file?.id}
+  t.deepEqual(await papers.select(['state', 'fileId']).execute(), [paper, paper])
+})
+
 test('one form reviews the ticked papers as they were shown, and the wrap-up form reviews the rest', async (t) => {
   const {chief, auditor, engagement, ofRow, deps} = await officeInFieldwork(t)
   const done = {result: 'ครบ', source: 'ทะเบียนคุม'}

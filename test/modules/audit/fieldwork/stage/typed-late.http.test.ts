@@ -147,3 +147,9 @@ test('a letter that only agrees gives the agency no responsible person or date, 
   t.is((await form.upload(typed, 'scans')).status, 303)
   t.notRegex(await print(chief, `${engagement}/report/print`), /วันแล้วเสร็จที่หน่วยรับตรวจเสนอ/)
 })
+
+test('the report lists a test that found nothing wrong in the words of its working paper, and refers to the finding of another', async (t) => {
+  const {chief, engagement} = await draftLate(t)
+  await (await open(chief, `${engagement}/reporting`)).post({propose: ''})
+  t.regex(await print(chief, `${engagement}/report/print`), /1 ?ตรวจสัญญา ?ข้อตรวจพบที่ 1 ?2 ?ตรวจใบสำคัญ ?ไม่ครบ/)
+})

@@ -360,6 +360,7 @@ test('impairments of many auditors load in one query, and the team page’s quer
   const {deps, chief, unit, engagement, team} = await office(t)
   const row = await findVisibleEngagement(deps.db, chief.caller.ability, idFromPath(engagement))
   if (!row) throw new Error('no engagement')
+  await listImpairments(deps.db, row, [newId()], '2027-01-15')
   const queries = countQueries(deps)
   const ids = [newId(), newId(), newId(), newId()]
   await listImpairments(deps.db, row, ids, '2027-01-15')

@@ -5,6 +5,7 @@ import {
   sampleScanUpload,
   setUpAuditUnitWithDraftPlan,
 } from '../../../../support/modules/audit/audit-paper.ts'
+import {replyRow} from '../../../../support/modules/audit/follow-up-round.ts'
 import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 import {buildCsvUploads, findingImportCsvHeader} from '../../../../support/services/moving-in/audit.ts'
 
@@ -17,13 +18,15 @@ async function overdueFinding(t: ExecutionContext) {
   const imported = 'สำนักงานคลังจังหวัดมุกดาหาร,เรื่อง,ยส 1/2,15/6/2569,ขาดใบเสร็จ,จัดหา,สูง,31/8/2569,,,'
   await record('/audit/findings/import', {}, buildCsvUploads([findingImportCsvHeader, imported]))
   const row = () => deps.db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
-  const path = `/audit/findings/${(await row()).id}`
+  const {id} = await row()
+  const path = `/audit/findings/${id}`
   await record(`${path}/answer-letter`, {doneOn: '1/7/2569', signer, stance: 'disagree', reasons: 'มีครบ'})
   return {
     ...office,
     row,
     path,
     letterPath: `${path}/progress-letter`,
+    letterOf: (doneOn: string, percent = '100') => ({doneOn, signer, ...replyRow(id, {percent, words: 'ครบแล้ว'})}),
     verify: (outcome: string, onDay: string) =>
       record(`${path}/verification`, {outcome, onDay, words: 'ตรวจแล้ว'}, [{...sampleScanUpload, field: 'files'}]),
     async result() {
@@ -34,10 +37,8 @@ async function overdueFinding(t: ExecutionContext) {
   }
 }
 
-const letterOf = (doneOn: string, percent = '100') => ({doneOn, signer, percent, words: 'ครบแล้ว'})
-
 test('corrective action is on time if the agency’s completion letter is dated by the deadline, even if the letter is entered after verification', async (t) => {
-  const {chief, record, refused, path, letterPath, verify, result, row} = await overdueFinding(t)
+  const {chief, record, refused, path, letterPath, letterOf, verify, result, row} = await overdueFinding(t)
   const offersLetter = async () => (await chief.client.get(path)).text.includes(letterPath)
   await verify('verified', '1/10/2569')
   t.like(await result(), {outcome: 'breached', isLate: true})
@@ -49,7 +50,7 @@ test('corrective action is on time if the agency’s completion letter is dated 
   t.like(await result(), {outcome: 'met'})
   t.regex(String(await readOpenAlertTexts(chief.client)), /หนังสือ.*แล้วเสร็จเมื่อ 31 ส.ค. 2569/)
   t.false(await offersLetter())
-  t.regex(await refused(letterPath, letterOf('1/9/2569')), /ยืนยันผลการแก้ไขแล้ว/)
+  t.is((await chief.client.get(letterPath)).status, 409)
 
   await record((await readActionsSignedOnPaper(chief.client, path)).at(-1)?.withdraw ?? '', {reason: 'ผิด'}, [])
   t.like(await row(), {doneReportedOn: null, verifiedOn: '2026-10-01'})
@@ -57,7 +58,7 @@ test('corrective action is on time if the agency’s completion letter is dated 
 })
 
 test('a completion letter dated before a failed verification is rejected', async (t) => {
-  const {record, refused, letterPath, verify, result, row} = await overdueFinding(t)
+  const {record, refused, letterPath, letterOf, verify, result, row} = await overdueFinding(t)
   await verify('not-verified', '5/9/2569')
   t.regex(await refused(letterPath, letterOf('31/8/2569')), /5 ก.ย. 2569/)
   await verify('verified', '1/10/2569')

@@ -221,11 +221,13 @@ test('an agency’s program reports progress after the response, and a completio
 test('the audit unit’s program records a progress letter with its scan, and gets the form’s checks and questions', async (t) => {
   const {programs, issued, answered, governor} = await openOffice(t)
   const id = await issued()
-  await answered(id)
   const path = `${findings}/${id}/progress-letter`
   const letter = {doneOn: '2027-01-15', signer: 'คลังจังหวัด', percent: '100', words: 'ครบแล้ว'}
   const send = (more = {}, program: ApiClient = programs.unit) =>
     program.upload(path, {...letter, ...more}, sampleScanUpload)
+  t.is((await send()).status, 409, 'the agency has not responded yet')
+  await answered(id)
+  t.deepEqual(Object.keys((await send({percent: '101', words: ''})).json().error.fields), ['percent', 'words'])
   t.is((await send({}, await createApiClient(governor.client))).status, 403)
   t.true([403, 404].includes((await send({}, programs.agency)).status))
   t.deepEqual(Object.keys((await programs.unit.postJson(path, letter)).json().error.fields), ['scans'])

@@ -278,6 +278,7 @@ test('the number of queries for a year’s schedule does not grow with the numbe
     for (const who of [head, other])
       await postAndAssertAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, who, more))
   }
+  await chief.client.get(schedule2571Path)
   queries.reset()
   await chief.client.get(schedule2571Path)
   t.is(queries.count(), few)

@@ -264,7 +264,7 @@ test('a list page takes three queries at any list size, and the first page takes
   t.is(await cost(beginning), 2)
   t.is(await cost(next), 3)
   await insertManyAuditables(deps, unit, 300, (at) => ({name: `อีกเรื่อง ${at}`}))
-  t.is(await cost(beginning), 7, 'with the track records of all things')
+  t.is(await cost(beginning), 8, 'with the track records of all things')
   t.is(await cost(beginning), 2)
   t.is(await cost(next), 3)
   t.is(await cost(`${beginning}&kind=project`), 4, 'and counts')

@@ -1,13 +1,17 @@
 // Builds the report's text on an agency's response to a finding and the auditors' reply, always in Thai.
+
 import {type Reader, translator} from '#core'
 import {buildLabelledDocumentBlocks, headingBlock, textBlock} from '#services/approvals'
 import type {DocumentBlock} from '#services/documents'
 import {filesOfRecords} from '#services/files'
 import {type Day, parseTextIntoBlocks} from '#thai'
+import {joinAgencyNames, shortenAgencyName} from '../../../fieldwork/agency/engagement-agency.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {listIssuedFindingEditions} from '../edition/edition.store.ts'
 import {findingAmendmentBlocks, withdrawnFindingBlocks} from '../edition/edition.text.ts'
 import {formatLongDateOrDash} from '../finding.paper.ts'
+import type {FindingRow} from '../finding.store.ts'
+import {groupCommonFindings} from '../finding.ts'
 import {listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {awaitsAgencyResponse} from '../follow-up/follow-up.ts'
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
@@ -85,7 +89,7 @@ function responseBlocks({number, engagementId}: FindingTable, {answer, files}: R
 
 /** Builds the report's summary rows on which findings the agency disputes, accepts or has not responded to. */
 export function responseSummaryRows(
-  findings: readonly FindingTable[],
+  findings: readonly FindingRow[],
   payload: ReadonlyMap<string, ResponseWithFiles>,
   final: boolean,
 ) {
@@ -103,7 +107,12 @@ export function responseSummaryRows(
     noResponseLabel(final),
   ]
   return order.flatMap((stand) => {
-    const numbers = groups.get(stand)?.map(({number}) => number) ?? []
+    const numbers = groupCommonFindings(groups.get(stand) ?? []).map((group) => {
+      const [{number, commonId}] = group
+      return commonId || issued.some((it) => it.commonId)
+        ? `${number} ของ${joinAgencyNames(group.map((it) => ({agencyName: shortenAgencyName(it.agencyName)})))}`
+        : number
+    })
     const value = `${numbers.length} ข้อ (ข้อที่ ${numbers.join(', ')})`
     return numbers.length === 0 ? [] : [{label: `หน่วยรับตรวจ${stand}`, value}]
   })

@@ -138,7 +138,7 @@ function buildCells(
     money(tort?.recovered ?? null),
     money(tort ? getAssessedTortDebt(tort) : null),
     money(calculateFindingBalance({...row, recovered: tort?.recovered ?? null}).outstanding),
-    row.conditionFound,
+    [row.conditionFound, row.ownCondition].filter(Boolean).join('\n') || null,
     row.recommendation,
   ]
 }

@@ -55,6 +55,7 @@ const exportColumns = {
   respondedOn: 'responded_on',
   lastFollowedUpOn: 'last_followed_up_on',
   conditionFound: 'condition_found',
+  ownCondition: 'own_condition',
   recommendation: 'recommendation',
 } as const
 

@@ -5,8 +5,8 @@ import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {listAuditableAgencies} from '../../../agencies.ts'
 import {requireLedgerFindingsReviewed} from '../../../analytics/analysis/ledger-finding.texts.ts'
+import {listAuditedAgencies} from '../../../fieldwork/agency/engagement-agency.store.ts'
 import {lockOpenEngagement} from '../../../fieldwork/engagement/engagement.actions.ts'
-import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../../../fieldwork/engagement/engagement.ts'
 import {withAddressees} from '../../../fieldwork/report/agency-letter.ts'
 import {requireTeamMember} from '../../../fieldwork/team/team.ts'
@@ -15,10 +15,17 @@ import {assertNotBarredFromFinding} from '../barring-impairments.ts'
 import {resolveFindingCategory} from '../category/category.actions.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
 import type {FindingInput} from '../finding.fields.ts'
-import {findInspectableFinding, findings, lockEngagementFindings, nextFindingNumber} from '../finding.store.ts'
+import {
+  findInspectableFinding,
+  findings,
+  listEngagementFindings,
+  lockEngagementFindings,
+  nextFindingNumber,
+} from '../finding.store.ts'
 import {acceptsDraftFindings, missingFindingParts} from '../finding.ts'
 import {listCitableWorkingPapers, listCitedPaperIds, setCitedWorkingPapers} from '../finding-reference.store.ts'
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
+import {askAboutOtherAgenciesNamed} from '../multi-agency/multi-agency.questions.ts'
 import {listFindingReceipts} from '../receipt/receipt.store.ts'
 import {validateEarlierFindingReference} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
@@ -28,7 +35,7 @@ import {renumberDraftFindings} from './numbering.actions.ts'
  * Locks and returns an engagement, checking that the user may draft findings in it.
  * @throws Refusal not-found, forbidden, conflict
  */
-async function lockEngagementForDrafting(tx: Tx, id: string): Promise<EngagementTable> {
+export async function lockEngagementForDrafting(tx: Tx, id: string): Promise<EngagementTable> {
   const engagement = await lockOpenEngagement(tx, id, 'work', null)
   tx.require('draft', 'Finding', {unitId: engagement.unitId})
   await requireTeamMember(tx, engagement)
@@ -38,15 +45,20 @@ async function lockEngagementForDrafting(tx: Tx, id: string): Promise<Engagement
 }
 
 /**
- * Adds a finding as a draft, which may still be incomplete.
+ * Adds a finding as a draft, which may still be incomplete. With `common`, it joins that finding under its number.
  * @throws Refusal invalid; conflict: fieldwork has not started, or the report has been submitted
  */
-export async function addFinding(tx: Tx, engagementId: string, input: FindingInput): Promise<string> {
+export async function addFinding(
+  tx: Tx,
+  engagementId: string,
+  input: FindingInput,
+  common?: Pick<FindingTable, 'commonId' | 'number'>,
+): Promise<string> {
   const engagement = await lockEngagementForDrafting(tx, engagementId)
   const {unitId, provinceId} = engagement
   const {version: _, papers, ...parts} = input
   const seriousNotedOn = await seriousNotedDate(tx, input, null)
-  await assertValidInput(tx, engagement, input, null)
+  await assertValidInput(tx, engagement, input, null, common?.commonId ?? null)
   const row = {
     ...parts,
     category: await resolveFindingCategory(tx, input.category, null),
@@ -56,7 +68,8 @@ export async function addFinding(tx: Tx, engagementId: string, input: FindingInp
     engagementId,
     source: 'own',
     state: 'draft',
-    number: await nextFindingNumber(tx.db, engagementId),
+    commonId: common?.commonId ?? null,
+    number: common?.number ?? (await nextFindingNumber(tx.db, engagementId)),
     closureVerified: 0,
   } as const
   const cited = {papers: await paperNames(tx, row, papers)}
@@ -100,7 +113,7 @@ async function lockDraftFinding(tx: Tx, id: string, version: number | null) {
 export async function changeFinding(tx: Tx, id: string, input: FindingInput): Promise<void> {
   const {engagement, row, engagementId} = await lockDraftFinding(tx, id, input.version)
   if (!acceptsDraftFindings(engagement)) throw conflict('finding.problem.notNow')
-  await assertValidInput(tx, engagement, input, row)
+  await assertValidInput(tx, engagement, input, row, row.commonId)
   const {version: _, papers, ...parts} = input
   const seriousNotedOn = await seriousNotedDate(tx, input, row)
   const category = await resolveFindingCategory(tx, input.category, row)
@@ -113,15 +126,17 @@ export async function changeFinding(tx: Tx, id: string, input: FindingInput): Pr
 }
 
 /** Withdraws a draft with a reason. The record is kept. */
+export async function withdrawDraftFinding(tx: Tx, id: string, reason: string): Promise<void> {
+  const {engagement, row} = await lockDraftFinding(tx, id, null)
+  // A submitted report names the finding, so only the governor can approve its withdrawal.
+  if (engagement.reportSubmittedOn !== null) throw conflict('agencyLetter.problem.reported')
+  await findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})
+  await renumberDraftFindings(tx, engagement.id)
+}
+
 export const draftFindingWithdrawal = findings.withdrawal({
   lock: async (tx, id, version) => (await lockDraftFinding(tx, id, version)).row,
-  async apply(tx, row, {reason}: ReasonOnlyInput) {
-    // A submitted report names the finding, so only the governor can approve its withdrawal.
-    if ((await engagements.locked(tx, row.engagementId ?? '', null)).reportSubmittedOn !== null)
-      throw conflict('agencyLetter.problem.reported')
-    await findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})
-    await renumberDraftFindings(tx, row.engagementId ?? '')
-  },
+  apply: (tx, {id}, {reason}: ReasonOnlyInput) => withdrawDraftFinding(tx, id, reason),
 })
 
 /**
@@ -136,11 +151,12 @@ export async function issueFindings(
   day: Day,
 ): Promise<number> {
   tx.require('issue', 'Finding', {unitId})
-  const drafts = (await withAddressees(tx.db, {agencyId}, await lockEngagementFindings(tx.db, id, 'draft'))).filter(
+  const drafts = (await withAddressees(tx.db, {id}, await lockEngagementFindings(tx.db, id, 'draft'))).filter(
     (each) => each.addresseeId === agencyId && missingFindingParts(each).length === 0,
   )
   await requireLedgerFindingsReviewed(tx, deps, drafts, day)
   askAboutPastCompletionDates(tx, drafts, day)
+  await askAboutOtherAgenciesNamed(tx, id, drafts)
   for (const row of drafts) {
     await findings.change(tx, row, {state: 'issued', issuedOn: day}, 'issued')
   }
@@ -162,15 +178,23 @@ async function assertValidInput(
   engagement: EngagementTable,
   input: FindingInput,
   current: FindingTable | null,
+  commonId: string | null,
 ): Promise<void> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
   const agency = (await listAuditableAgencies(tx.db)).find(({id}) => id === input.agencyId)
+  const audited = await listAuditedAgencies(tx.db, engagement.id)
+  const siblings = commonId
+    ? (await listEngagementFindings(tx.db, engagement.id)).filter(
+        (it) => it.commonId === commonId && it.id !== current?.id,
+      )
+    : []
   if (!agency) wrong('agencyId', 'form.choiceUnknown')
-  else if (agency.closedOn !== null && input.agencyId !== (current?.agencyId ?? engagement.agencyId))
+  else if (agency.closedOn !== null && !(current ? [current] : audited).some(({agencyId}) => agencyId === agency.id))
     wrong('agencyId', 'audit.problem.agencyClosed')
   else if (current && input.agencyId !== current.agencyId && (await listFindingResponses(tx.db, current.id)).length > 0)
     wrong('agencyId', 'agencyLetter.problem.responseBegun')
+  else if (siblings.some(({agencyId}) => agencyId === agency.id)) wrong('agencyId', 'commonFinding.problem.twice')
   const severities = await loadSeverityLevels(tx.db, tx.today)
   if (!severities.includes(input.severity) && input.severity !== current?.severity)
     wrong('severity', 'form.choiceUnknown')

@@ -30,6 +30,7 @@ import {
 } from '#web'
 import {agencyOptions, listAuditableAgencies} from '../../../agencies.ts'
 import {ledgerFindingTexts, saveLedgerFindingTexts} from '../../../analytics/analysis/ledger-finding.texts.ts'
+import {listAuditedAgencies} from '../../../fieldwork/agency/engagement-agency.store.ts'
 import {engagements, findVisibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting} from '../../../fieldwork/engagement/engagement.ts'
 import {loadInspectableEngagement} from '../../../fieldwork/team/finding-access.ts'
@@ -47,6 +48,7 @@ import {acceptsDraftFindings, engagementFindingsPath, findingPath} from '../find
 import {createFindingFormGroup, findingFormOptions} from '../finding-forms.ts'
 import {engagementFindingsPage} from '../finding-list.page.ts'
 import {listCitableWorkingPapers, listCitedPaperIds} from '../finding-reference.store.ts'
+import {copyChangesToSiblings, listSiblingDrafts} from '../multi-agency/multi-agency.actions.ts'
 import {repeatFindingWidget} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
 import {
@@ -220,7 +222,14 @@ export function findingDraftRoutes(router: Routes, deps: Deps): void {
     postTo: findingRoute,
     requireOpen: requireDraft,
     ...findingForm,
-    widgets: (row, _, ctx) => loadFindingFormWidgets(ctx, deps, row),
+    fields: {
+      ...findingFields,
+      onlyThis: field.checkbox({label: 'commonFinding.field.onlyThis', help: 'commonFinding.help.onlyThis'}),
+    },
+    widgets: async (row, _, ctx) => ({
+      ...(await loadFindingFormWidgets(ctx, deps, row)),
+      onlyThis: (await listSiblingDrafts(deps.db, row)).length > 0 ? {} : null,
+    }),
     proposes: createFormProposals<FindingTable, FindingRow>(deps, ledgerFindingTexts),
     merges: true,
     values: async (row) => ({...row, papers: await listCitedPaperIds(deps.db, row.engagementId ?? '', row.id)}),
@@ -229,9 +238,10 @@ export function findingDraftRoutes(router: Routes, deps: Deps): void {
       const engagement = orNotFound(await findVisibleEngagement(deps.db, ctx.state.caller.ability, engagementId ?? ''))
       return leadAndCrumbs(engagement, t)
     },
-    async run(tx, row, input, {version, ctx}) {
+    async run(tx, row, {onlyThis, ...input}, {version, ctx}) {
       const texts = await saveLedgerFindingTexts(tx, deps, row, input, readProposalAnswers(ctx))
       await changeFinding(tx, row.id, {...input, ...texts, version})
+      if (!onlyThis) await copyChangesToSiblings(tx, row)
     },
     flash: 'finding.said.changed',
   })
@@ -262,11 +272,12 @@ async function loadFindings(ctx: Ctx, deps: Deps) {
   const engagement = await loadInspectableEngagement(ctx, deps)
   const rows = await listInspectableFindings(deps.db, ctx.state.caller.ability, engagement.id)
   const severities = await loadSeverityLevels(deps.db, deps.clock.today())
-  return engagementFindingsPage({engagement, rows, severities}, getPageViewerContext(ctx, deps))
+  const isRound = (await listAuditedAgencies(deps.db, engagement.id)).length > 1
+  return engagementFindingsPage({engagement, rows, severities, isRound}, getPageViewerContext(ctx, deps))
 }
 
 type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> &
-  Partial<Pick<FindingRow, 'severity' | 'category' | 'repeatOf'>>
+  Partial<Pick<FindingRow, 'severity' | 'category' | 'repeatOf' | 'ownCondition' | 'commonId'>>
 
 export async function loadFindingFormWidgets(ctx: Ctx, {db, clock}: Deps, current: Current) {
   const {engagementId, agencyId, severity, category, repeatOf} = current
@@ -281,6 +292,7 @@ export async function loadFindingFormWidgets(ctx: Ctx, {db, clock}: Deps, curren
     },
     agencyId: {options: agencyOptions(await listAuditableAgencies(db), agencyId)},
     repeatOf: await repeatFindingWidget(db, ctx.state.caller.ability, {engagementId, agencyId, repeatOf}),
+    ownCondition: current.commonId || current.ownCondition ? {} : null,
     papers: options.length > 0 ? {options} : null,
   }
 }

@@ -1,7 +1,9 @@
 // Keeps the numbers of an engagement's findings consecutive, because the report prints them.
+
 import type {Tx} from '#core'
 import type {FindingTable} from '../../../tables.ts'
 import {findings, lockEngagementFindings} from '../finding.store.ts'
+import {groupCommonFindings} from '../finding.ts'
 
 const hasLeftUnit = ({issuedOn, seriousReportedOn}: FindingTable) => issuedOn !== null || seriousReportedOn !== null
 
@@ -10,11 +12,11 @@ const hasLeftUnit = ({issuedOn, seriousReportedOn}: FindingTable) => issuedOn !=
  * lower numbers. The engagement must be locked.
  */
 export async function renumberDraftFindings(tx: Tx, engagementId: string): Promise<void> {
-  const all = await lockEngagementFindings(tx.db, engagementId)
-  const open = all.slice(all.findLastIndex(hasLeftUnit) + 1)
-  const ordered = open.toSorted((one, other) => Number(one.state === 'withdrawn') - Number(other.state === 'withdrawn'))
-  for (const [at, row] of ordered.entries()) {
-    const {number} = open[at] ?? row
-    if (number !== row.number) await findings.change(tx, row, {number})
+  const all = groupCommonFindings(await lockEngagementFindings(tx.db, engagementId))
+  const open = all.slice(all.findLastIndex((group) => group.some(hasLeftUnit)) + 1)
+  const isWithdrawn = (group: FindingTable[]) => Number(group.every(({state}) => state === 'withdrawn'))
+  for (const [at, group] of open.toSorted((one, other) => isWithdrawn(one) - isWithdrawn(other)).entries()) {
+    const [{number}] = open[at] ?? group
+    for (const row of group) if (number !== row.number) await findings.change(tx, row, {number})
   }
 }

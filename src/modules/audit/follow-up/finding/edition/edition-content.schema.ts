@@ -10,6 +10,7 @@ const wordingSchema = z.object({
   effect: z.string().nullable(),
   recommendation: z.string().nullable(),
   repeatOf: z.string().nullish(),
+  ownCondition: z.string().nullish(),
   severity: z.string(),
   owner: z.string().nullable(),
   dueOn: z.string().nullable(),

@@ -1,6 +1,13 @@
 // The fields for proposing the amendment or withdrawal of an issued finding.
+
 import {field, type VersionedInput} from '#web'
-import {amountField, findingTitleField, repeatedFindingField, severityField} from '../finding.fields.ts'
+import {
+  amountField,
+  findingTitleField,
+  ownConditionField,
+  repeatedFindingField,
+  severityField,
+} from '../finding.fields.ts'
 import {buildFieldsByName, findingTextParts} from '../finding.ts'
 import {amendableAmounts} from './edition.ts'
 
@@ -16,6 +23,7 @@ export const amendmentFields = {
   severity: severityField,
   repeatOf: repeatedFindingField,
   ...buildFieldsByName(findingTextParts, () => field.prose(8000)),
+  ownCondition: ownConditionField,
   owner: field.text(240),
   dueOn: field.plannedDay(),
   ...buildFieldsByName(amendableAmounts, amountField),

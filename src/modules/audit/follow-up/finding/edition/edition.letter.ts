@@ -1,5 +1,6 @@
 // The letter that notifies the agency that a finding is amended or withdrawn.
-import type {Reader} from '#core'
+
+import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
 import {buildMemorandumModel, loadLetterhead} from '#services/approvals'
 import {
@@ -15,6 +16,7 @@ import {loadAuditeeAddressee, loadAuditLetterParties} from '../../../fieldwork/e
 import {loadChiefAuditorSigning} from '../../../letter-signing.ts'
 import {formatLongDateOrDash} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
+import {formatFindingNumber} from '../finding.ts'
 import {buildFindingEventSubject, requireFindingAuthor} from '../finding-authorship.ts'
 import {findingEditionById} from './edition.store.ts'
 import {buildFindingEditionPrintBlocks} from './edition.text.ts'
@@ -28,7 +30,7 @@ export async function loadEditionForDocument(db: Reader, id: string) {
   const edition = await findingEditionById(db, id)
   const finding = edition && (await findingById(db, edition.findingId))
   if (!edition || !finding) return null
-  const act = `${edition.kind === 'amendment' ? 'แก้ไขเพิ่มเติม' : 'ถอน'}ข้อตรวจพบที่ ${finding.number}`
+  const act = `${edition.kind === 'amendment' ? 'แก้ไขเพิ่มเติม' : 'ถอน'}ข้อตรวจพบที่ ${formatFindingNumber(finding, translator('th'))}`
   const work = formatAuditWorkPhrase(finding.engagementTitle ?? '')
   const about = `ข้อตรวจพบที่ ${finding.number} “${parseFindingEditionContent(edition).was.title}” จากการ${work}`
   return {edition, finding, act, about}

@@ -90,7 +90,7 @@ export const findingEditionApproval: ApprovalKind = {
     const {unitId, agencyId, agencyName, engagementId} = finding
     const {say, usedNames} = createSubmittedNameLookup(names)
     const decidedOn = (await engagementById(db, engagementId ?? ''))?.reportDecidedOn ?? null
-    const orders = await listOrdersToAgency(db, {id: engagementId ?? '', agencyId})
+    const orders = await listOrdersToAgency(db, {engagementId: engagementId ?? '', agencyId})
     const {title, conditionFound, recommendation} = parseFindingEditionContent(edition).was
     return {
       unitId,

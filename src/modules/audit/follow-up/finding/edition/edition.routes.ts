@@ -187,6 +187,7 @@ function newEditionRoutes(router: Routes, deps: Deps): void {
     fields: amendmentFields,
     widgets: async ({severity, ...finding}, _, {state}) => ({
       repeatOf: await repeatFindingWidget(deps.db, state.caller.ability, finding),
+      ownCondition: finding.commonId || finding.ownCondition ? {} : null,
       severity: {options: buildOfficeDefinedOptions(await loadSeverityLevels(deps.db, deps.clock.today()), severity)},
     }),
     values: (finding) => finding,

@@ -1,4 +1,5 @@
 import {type Ability, type Reader, rowById, visible, withEvents} from '#core'
+import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
 import type {FindingEditionTable} from '../tables.ts'
 
 export const findingEditions = withEvents('findingEdition', {
@@ -19,17 +20,28 @@ export const listFindingEditions = (db: Reader, findingId: string): Promise<Find
 export type IssuedEdition = Awaited<ReturnType<typeof listIssuedFindingEditions>>[number]
 
 /** Lists the issued amendments and withdrawals of an engagement's findings, by finding number and then oldest first. */
-export const listIssuedFindingEditions = (db: Reader, engagementId: string) =>
-  db
+export async function listIssuedFindingEditions(db: Reader, engagementId: string) {
+  const rows = await db
     .selectFrom('findingEdition')
     .innerJoin('finding', 'finding.id', 'findingEdition.findingId')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('findingEdition')
-    .select(['finding.number', 'finding.title', 'finding.seriousReportedOn', 'finding.seriousLetter'])
+    .select([
+      'finding.number',
+      'finding.title',
+      'finding.commonId',
+      'finding.seriousReportedOn',
+      'finding.seriousLetter',
+    ])
+    .select(agencyColumns)
     .where('finding.engagementId', '=', engagementId)
     .where('findingEdition.state', '=', 'issued')
     .orderBy('finding.number')
     .orderBy('findingEdition.id')
     .execute()
+  return rows.map(withAgencyName)
+}
 
 /** Builds a subquery for the ids of the amendments and withdrawals whose findings the user may inspect. */
 export const selectInspectableEditionIds = (db: Reader, ability: Ability) =>

@@ -5,6 +5,7 @@ import {buildLabelledDocumentBlocks, codedFact, type FactRow, headingBlock, text
 import type {DocumentBlock} from '#services/documents'
 import {formatBaht, formatDay, type Lang, parseTextIntoBlocks} from '#thai'
 import {formatLongDateOrDash} from '../finding.paper.ts'
+import {formatFindingNumber} from '../finding.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import type {IssuedEdition} from './edition.store.ts'
 import {
@@ -49,9 +50,9 @@ export function listAmendmentFacts(edition: FindingEditionTable): FactRow[] {
 }
 
 /** Builds the note about an amendment or withdrawal that is shown beside a document issued before it. */
-export const buildFindingChangedSinceNote = ({id, kind, number, endedOn}: IssuedEdition, t: Translate) => ({
-  text: t(`edition.since.${kind}`, {number, day: endedOn ?? ''}),
-  href: findingEditionPath(id),
+export const buildFindingChangedSinceNote = (edition: IssuedEdition, t: Translate) => ({
+  text: t(`edition.since.${edition.kind}`, {number: formatFindingNumber(edition, t), day: edition.endedOn ?? ''}),
+  href: findingEditionPath(edition.id),
 })
 
 /** Builds the printed text of an amendment or withdrawal: the reason, and each changed field before and after. */
@@ -97,7 +98,9 @@ export function withdrawnFindingBlocks(issued: readonly IssuedEdition[]): Docume
   const blocks = issued
     .filter(({kind}) => kind === 'withdrawal')
     .flatMap((each) => [
-      textBlock(`ข้อตรวจพบที่ ${each.number} ${each.title} ถอนเมื่อวันที่ ${formatLongDateOrDash(each.endedOn)}`),
+      textBlock(
+        `ข้อตรวจพบที่ ${formatFindingNumber(each, translator('th'))} ${each.title} ถอนเมื่อวันที่ ${formatLongDateOrDash(each.endedOn)}`,
+      ),
       ...buildLabelledDocumentBlocks('เหตุผล', each.reason),
       ...disclosureBlocks(each),
     ])

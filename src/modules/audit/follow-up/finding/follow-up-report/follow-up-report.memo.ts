@@ -1,9 +1,9 @@
 // The follow-up reports as memoranda to the governor. They are generated from the current records, and are not
 // archived.
-import type {Deps} from '#core'
-import {type Ability, can, type Reader} from '#core'
+
+import {type Ability, can, type Deps, type Reader} from '#core'
 import {notFound} from '#lib'
-import {type DocumentTemplate, listSignedCopies} from '#services/documents'
+import type {DocumentTemplate} from '#services/documents'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {withQuery} from '#web'
 import {hasDestroyedEngagements} from '../../../disposal/gap.store.ts'
@@ -16,12 +16,19 @@ import {buildMemoToGovernor} from '../../../memorandum.ts'
 import {listOwnAuditUnits} from '../../../own-unit.ts'
 import {loadAuditUnitNames} from '../../../planning/auditor/auditor.store.ts'
 import {findPreviousYearEndBalance} from '../../annual-report/annual-report.store.ts'
+import {buildFollowUpLettersSection} from '../../round/round.paper.ts'
+import {listRoundRowsOfPeriod} from '../../round/round.store.ts'
 import {loadTortTotals} from '../../tort/tort-totals.store.ts'
 import {findingsPath} from '../finding.ts'
 import {readFindingsBalance, readPeriodBalances} from '../opening-balance.store.ts'
 import type {PreviouslyReportedBalance} from '../opening-balance.ts'
 import {buildFollowUpReport} from './follow-up-report.paper.ts'
-import {listFollowUpReportFindings, listWithdrawnFindings} from './follow-up-report.store.ts'
+import {
+  listFollowUpReportFindings,
+  listSignedPeriodReports,
+  listWithdrawnFindings,
+  periodReportName,
+} from './follow-up-report.store.ts'
 
 const loadUnitName = async (db: Reader, id: string) => (await loadAuditUnitNames(db, [id])).get(id) ?? ''
 
@@ -57,15 +64,13 @@ export const engagementFollowUpMemo: DocumentTemplate = {
   unkept: async () => [],
 }
 
-const periodReportName = 'follow-up-period-report'
-
 /**
  * Finds the most recent figures for open findings and money owed that were reported before a period. They come from a
  * signed follow-up report or an annual report. If several reports end on the same date, follow-up reports are
  * preferred, and among those the one signed last.
  */
 async function findLastClosing(db: Reader, unitId: string, from: Day): Promise<PreviouslyReportedBalance | undefined> {
-  const ofCopies = (await listSignedCopies(db, periodReportName, unitId)).flatMap(
+  const ofCopies = (await listSignedPeriodReports(db, unitId)).flatMap(
     ({closingOn: until, closingCount: count, closingAmount: amount}) =>
       until !== null && count !== null && until < from ? {until, count, amount} : [],
   )
@@ -93,7 +98,8 @@ export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; abil
     const gap = await hasDestroyedEngagements(db, {unitId, from: period.from})
     const sent = await findLastClosing(db, unitId, period.from)
     const balances = await readPeriodBalances(db, {unitId, from: period.from, asOf: day}, sent)
-    const of = {unitId, unitName: await loadUnitName(db, unitId), day, gap, tort, balances, ...period}
+    const letters = buildFollowUpLettersSection(await listRoundRowsOfPeriod(db, unitId, period.from, day))
+    const of = {unitId, unitName: await loadUnitName(db, unitId), day, gap, tort, balances, letters, ...period}
     return buildMemoToGovernor(deps, db, buildFollowUpReport(found, withdrawn, of), {day: today, back: findingsPath})
   },
   async requireAuthor(_, db, {ability}, unitId) {

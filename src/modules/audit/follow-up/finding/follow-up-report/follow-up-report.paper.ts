@@ -26,7 +26,7 @@ const isLate = (row: ReportedFinding, day: Day) => awaitsCorrectiveAction(row) &
  */
 type ReportScope = {unitId: string; unitName: string; day: Day; gap?: boolean; tort?: TortTotals | null} & (
   | {engagement: string}
-  | {from: Day; to: Day; balances: PeriodBalances}
+  | {from: Day; to: Day; balances: PeriodBalances; letters: DocumentBlock[]}
 )
 
 const describeScope = (of: ReportScope): string =>
@@ -82,6 +82,7 @@ export function buildFollowUpReport(
         ...repaidBlocks(all.filter(({repaidInPeriod}) => repaidInPeriod !== 0)),
         ...findingDebtBlocks(listFindingDebts(all)),
         ...(of.tort === null ? [textBlock('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : buildTortTotalsSection(of.tort)),
+        ...('letters' in of ? of.letters : []),
       ],
       ผลการติดตามรายข้อ: [
         ...[...Map.groupBy(rows, ({agencyName}) => agencyName)].flatMap(([agency, own]) => [

@@ -1,15 +1,21 @@
 import {sql} from 'kysely'
-import type {Reader} from '#core'
+import {type Reader, readInBatches} from '#core'
+import {readJson} from '#lib'
+import {listSignedCopies} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../../agency.store.ts'
 import {buildFindingDebtColumns, sumTortPaymentsSql} from '../finding.store.ts'
-import {followUpNotWithdrawnCondition} from '../follow-up/follow-up.store.ts'
 import {followUpChangesDueDate, openFindingStates} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {loadReceiptsByFinding} from '../receipt/receipt.store.ts'
 import {calculateRepaidAsOf} from '../receipt/receipt.ts'
 import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from '../rule-subject/rule-subject.store.ts'
-import type {FindingState} from '../tables.ts'
+import type {FindingState, FollowUpKind} from '../tables.ts'
+
+export const periodReportName = 'follow-up-period-report'
+
+/** Lists the signed copies of a unit's period reports, the latest first. */
+export const listSignedPeriodReports = (db: Reader, unitId: string) => listSignedCopies(db, periodReportName, unitId)
 
 type Scope = {engagementId: string} | {unitId: string; from: Day; to: Day}
 
@@ -28,27 +34,6 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('finding')
     .select(selectAgencyColumnsAsOf(day))
-    .leftJoin('followUp as latest', (join) =>
-      join.on('latest.id', '=', (eb) =>
-        eb
-          .selectFrom('followUp')
-          .select('followUp.id')
-          .whereRef('followUp.findingId', '=', 'finding.id')
-          .where('followUp.kind', 'not in', [
-            'done-confirmed',
-            'done-returned',
-            'step-withdrawn',
-            'ordered',
-            'order-lifted',
-          ])
-          .where(followUpNotWithdrawnCondition)
-          .where('followUp.onDay', '<=', day)
-          .orderBy('followUp.onDay', 'desc')
-          .orderBy('followUp.id', 'desc')
-          .limit(sql.lit(1)),
-      ),
-    )
-    .select(['latest.words as lastWords', 'latest.kind as lastKind', 'latest.onDay as lastOn'])
     .select([...buildFindingDebtColumns(day), sumTortPaymentsSql(dayBeforePeriod).as('recoveredBefore')])
     .where('finding.issuedOn', 'is not', null)
     .where('finding.state', '<>', 'withdrawn')
@@ -69,6 +54,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
   const ids = rows.map(({id}) => id)
   const histories = await loadFollowUpStepsByFinding(db, ids)
   const receiptsByFinding = await loadReceiptsByFinding(db, ids)
+  const latest = await loadLatestResults(db, histories, day)
   const ofOthers = rows.flatMap(({id, engagementId}) => (engagementId === null ? id : []))
   const laterReplies = (await listRepliesToExternalAuditor(db, ofOthers)).filter(
     (it) => it.sentOn > day && it.withdrawnReason === null,
@@ -88,6 +74,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
     return {
       ...row,
       ...then,
+      ...(latest.get(row.id) ?? {lastWords: null, lastKind: null, lastOn: null}),
       state,
       percent: past.length === steps.length ? row.percent : then.doneReportedOn ? 100 : (progress?.percent ?? null),
       replyDueOn: reply ? reply.wasDueOn : row.replyDueOn,
@@ -95,6 +82,29 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
       repaidInPeriod: then.returned + Number(row.recovered) - backBefore,
     }
   })
+}
+
+const kindsWithoutResult: FollowUpKind[] = ['done-confirmed', 'done-returned', 'ordered', 'order-lifted', 'amended']
+
+/** Maps each finding to its latest result as of `day`. A round's letter only asks for one, so it counts if there is none. */
+async function loadLatestResults(
+  db: Reader,
+  histories: Awaited<ReturnType<typeof loadFollowUpStepsByFinding>>,
+  day: Day,
+) {
+  const letters = await db.selectFrom('followUpLetter').select('followUpIds').execute()
+  const ofLetters = new Set(letters.flatMap(({followUpIds}) => readJson(followUpIds ?? '[]')))
+  const ids = [...histories.values()].flatMap((steps) => {
+    const results = steps.filter(({kind, onDay}) => onDay <= day && !kindsWithoutResult.includes(kind))
+    return (results.findLast(({id}) => !ofLetters.has(id)) ?? results.at(-1))?.id ?? []
+  })
+  const rows = await readInBatches(ids, (some) =>
+    db
+      .selectFrom('followUp')
+      .select(['findingId', 'words as lastWords', 'kind as lastKind', 'onDay as lastOn'])
+      .where('id', 'in', some),
+  )
+  return new Map(rows.map(({findingId, ...latest}) => [findingId, latest]))
 }
 
 export type WithdrawnFinding = Awaited<ReturnType<typeof listWithdrawnFindings>>[number]

@@ -123,8 +123,8 @@ export async function startCorrectiveActions(tx: Tx, engagementId: string): Prom
   }
 }
 
-/** Records what an auditor found when following up. */
-export async function recordFollowUp(tx: Tx, id: string, input: FollowUpInput) {
+/** Records what an auditor found when following up. @returns the id of the step */
+export async function recordFollowUp(tx: Tx, id: string, input: FollowUpInput): Promise<string> {
   const {version, returned, receiptOn = null, repaidTotal = null, ...step} = input
   const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
   if (!isClosedWithOutstandingDebt(finding)) assertFindingInFollowUp(finding)
@@ -135,6 +135,7 @@ export async function recordFollowUp(tx: Tx, id: string, input: FollowUpInput) {
   const saved = {id: await saveFollowUp(tx, finding, 'followed-up', step, changes), findingId: id, onDay: step.onDay}
   await addStepReceipt(tx, saved, {returned, receiptOn})
   if (repaidTotal !== null) await recordRepaidTotal(tx, saved, repaidTotal)
+  return saved.id
 }
 
 /**

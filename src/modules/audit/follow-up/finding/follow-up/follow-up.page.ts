@@ -3,6 +3,7 @@ import type {Message} from '#lib'
 import {type FileView, listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
 import {fact, type PageViewerContext, type Panel} from '#web'
+import {takesReply} from '../../agency-reply/agency-reply.ts'
 import {buildResponseView} from '../answer/answer.page.ts'
 import {canReplyToResponse, isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
 import {isClosedWithOutstandingDebt} from '../balance.ts'
@@ -21,7 +22,6 @@ import {
   awaitingResponseMessage,
   awaitsVerification,
   followUpWithdrawalPermissions,
-  isCorrectiveActionUnderWay,
   isFindingInFollowUp,
   isGovernorOrderEntry,
   isStepShownToAuditors,
@@ -113,11 +113,7 @@ function followUpPanel(
     ways: {
       followUp: linkTo('follow-up', 'follow-ups', open || isClosedWithOutstandingDebt(finding)),
       answerLetter: linkTo('follow-up', 'answer-letter', finding.state === 'issued'),
-      progressLetter: linkTo(
-        'follow-up',
-        'progress-letter',
-        isCorrectiveActionUnderWay(finding) && !(finding.verifiedOn && finding.doneReportedOn),
-      ),
+      progressLetter: linkTo('follow-up', 'progress-letter', takesReply(finding)),
       mistake: linkTo('issue', 'mistake', open && finding.engagementId === null),
       extension: linkTo('extend', 'extension', open && finding.extensionAskedOn !== null),
       verification: linkTo('verify', 'verification', open && waiting === null),

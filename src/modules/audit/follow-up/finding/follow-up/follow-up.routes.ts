@@ -57,7 +57,7 @@ import {
   listFindingFollowUps,
 } from './follow-up.store.ts'
 import {awaitingResponseMessage, findLatestDueDateEntry, followUpWithdrawalPermissions} from './follow-up.ts'
-import {followUpWithdrawal, listFindingFilesFromAgency, removeAgencyFiles} from './withdrawal.actions.ts'
+import {followUpWithdrawal, listFindingFilesFromAgency, removeAgencyFiles} from './follow-up.withdrawal.actions.ts'
 
 const buildReceiptWidgets = ({toReturn, returned}: FollowUpFindingRow) =>
   toReturn === null

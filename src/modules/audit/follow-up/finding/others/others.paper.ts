@@ -6,7 +6,7 @@ import type {DocumentBlock, DocumentBody} from '#services/documents'
 import {parseTextIntoBlocks} from '#thai'
 import {findingAmountBlocks, formatLongDateOrDash} from '../finding.paper.ts'
 import type {FindingRow} from '../finding.store.ts'
-import {findingTextParts} from '../finding.ts'
+import {listFindingTextParts} from '../finding.ts'
 import type {ExternalAuditorReplyTable, FindingTable} from '../tables.ts'
 import {externalReplyDueOn} from './others.ts'
 
@@ -36,7 +36,7 @@ export function externalFindingSheet(
     opening: `${formatFindingSource(row)} ลงวันที่ ${formatLongDateOrDash(row.issuedOn)}`,
     blocks: [
       {kind: 'facts', rows: facts.flatMap(([label, value]) => (value ? [{label, value}] : []))},
-      ...findingTextParts.flatMap((part) =>
+      ...listFindingTextParts(row).flatMap((part) =>
         row[part] ? [headingBlock(t(`finding.field.${part}`)), ...parseTextIntoBlocks(row[part])] : [],
       ),
       ...findingAmountBlocks(row),

@@ -36,6 +36,12 @@ export async function withdrawReceipt(tx: Tx, receipt: FindingReceiptTable, reas
   await addToTotal(tx, receipt.findingId, -receipt.amount, 'total-repaid-changed', {})
 }
 
+/** Withdraws the receipts that were entered with a follow-up step. */
+export async function withdrawStepReceipts(tx: Tx, step: {id: string; findingId: string}, reason: string) {
+  for (const receipt of await listFindingReceipts(tx.db, step.findingId))
+    if (receipt.followUpId === step.id) await withdrawReceipt(tx, receipt, reason)
+}
+
 export async function correctRepaidBeforeIssue(tx: Tx, findingId: string, amount: number, reason: string) {
   const finding = await findings.locked(tx, findingId, null)
   const stored = calculateRepaidBeforeIssue(finding, await listFindingReceipts(tx.db, findingId))

@@ -39,10 +39,10 @@ export async function loadSchedulingInput(
   const recordsOf = await loadImpairmentRecords(db, rows, auditors, today)
   const people = auditors.map((id) => ({id, officialId: id}))
   const ties = new Map<string, Set<string>>()
-  for (const {agencyId} of rows)
+  for (const agencyId of rows.flatMap(({agencyIds}) => agencyIds))
     if (!ties.has(agencyId)) ties.set(agencyId, await findConflictedPeople(deps, people, {agencyId}))
   const concerned = new Map(
-    rows.map((row) => [row, findUnitsCoveredByAudit(recordsOf(row).units, row, around.fromDay, toDay)]),
+    rows.map((row) => [row, findUnitsCoveredByAudit(recordsOf(row), row, around.fromDay, toDay)]),
   )
   const advises = (advice: SchedulableWorkRow, audit: SchedulableWorkRow) =>
     advice.kind === 'consulting' && audit.kind !== 'consulting' && concerned.get(audit)?.has(advice.agencyId)
@@ -51,7 +51,7 @@ export async function loadSchedulingInput(
     works: rows.map((row) => ({
       ...row,
       level: row.risk === null ? null : classifyRiskScore(row.risk, basis),
-      tied: [...(ties.get(row.agencyId) ?? [])],
+      tied: [...new Set(row.agencyIds.flatMap((id) => [...(ties.get(id) ?? [])]))],
       rivals: rows.filter((other) => advises(row, other) || advises(other, row)).map(({what}) => what),
       barOf: buildBarCheck(row, recordsOf(row), around),
     })),

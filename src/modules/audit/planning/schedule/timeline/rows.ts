@@ -8,7 +8,14 @@ import {auditorPath} from '../../auditor/auditor.ts'
 import {auditorAbsencePath} from '../leave.ts'
 import type {AuditorScheduleRow, ScheduleData} from '../schedule.page.ts'
 import {scheduleYearPath} from '../slot.ts'
-import {type DateSpan, formatDateSpan, intersectSpans, personDaysByMonth} from '../working-time.ts'
+import {
+  apportionByWeight,
+  countSpanDays,
+  type DateSpan,
+  formatDateSpan,
+  intersectSpans,
+  personDaysByMonth,
+} from '../working-time.ts'
 import {arrangeBarsInLanes, calculateTimelineBarPosition, roundPercent} from './lanes.ts'
 import type {ScheduleTimelineEntry, ScheduleTimelineView} from './timeline.ts'
 
@@ -140,8 +147,16 @@ export function buildTimelineAgencyRows(drawing: TimelineContext) {
   const barOf = createBarBuilder(drawing)
   const namesOf = (team: string[]) =>
     drawing.auditors.flatMap(({id, name}) => (team.includes(id) ? name : [])).join(', ')
-  return [...Map.groupBy(mergeTeamSlots(drawing.entries), ({agencyName}) => agencyName)].map(([name, visits]) => {
-    const {groups, height} = arrangeBarsInLanes(visits.map((visit) => barOf(visit, namesOf(visit.team))))
+  const entries = drawing.entries
+    .flatMap((entry) => {
+      const shares = apportionByWeight(entry.personDays, entry.visits?.map(countSpanDays) ?? [])
+      return entry.visits?.length
+        ? entry.visits.map((visit, at) => ({...entry, ...visit, personDays: shares[at] ?? 0}))
+        : entry
+    })
+    .sort((one, other) => one.fromDay.localeCompare(other.fromDay))
+  return [...Map.groupBy(entries, ({agencyName}) => agencyName)].map(([name, own]) => {
+    const {groups, height} = arrangeBarsInLanes(mergeTeamSlots(own).map((visit) => barOf(visit, namesOf(visit.team))))
     return {name, href: null, officialId: null, total: null, groups, height, loads: []}
   })
 }

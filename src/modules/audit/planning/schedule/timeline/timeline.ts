@@ -1,10 +1,11 @@
 // The entries of the schedule's timeline, and its view settings (year or month, by auditor or by agency).
+
 import {withQuery} from '#web'
 import {engagementPath, isEngagementClosedOrCancelled} from '../../../fieldwork/engagement/engagement.ts'
 import {buildSlotDragData} from '../schedule.page.ts'
 import type {SlotRow} from '../slot.store.ts'
 import {type SlotPlacement, schedulePath, slotPath} from '../slot.ts'
-import {listFiscalYearMonths, type MonthSpan} from '../working-time.ts'
+import {type DateSpan, listFiscalYearMonths, type MonthSpan} from '../working-time.ts'
 
 /** One bar in the timeline. The kind `vacated` shows a slot's original dates before a proposal changes them. */
 export type ScheduleTimelineEntry = SlotPlacement & {
@@ -12,6 +13,8 @@ export type ScheduleTimelineEntry = SlotPlacement & {
   what: string
   title: string
   agencyName: string
+  /** The agencies of a round that are visited in this period. */
+  visits?: (DateSpan & {agencyName: string})[]
   href: string
   workHref: string
   drag: ReturnType<typeof buildSlotDragData> | null

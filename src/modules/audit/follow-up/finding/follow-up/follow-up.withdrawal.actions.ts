@@ -4,13 +4,13 @@
 import type {Reader, Tx} from '#core'
 import {conflict, invalidField, notFound, pluckIds} from '#lib'
 import {filesOfRecords, removeFile} from '#services/files'
+import {withdrawPaperEntries} from '#services/signatures'
 import type {Day} from '#thai'
 import {assertFilesNotUsedAsEvidence} from '../../../fieldwork/paper/evidence.store.ts'
 import type {MistakenFileRemovalInput} from '../../../wrong-files-form.ts'
 import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
 import {findings} from '../finding.store.ts'
-import {withdrawReceipt} from '../receipt/receipt.actions.ts'
-import {listFindingReceipts} from '../receipt/receipt.store.ts'
+import {withdrawStepReceipts} from '../receipt/receipt.actions.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {assertAuditorIndependentOfFinding, lockFindingForFollowUp} from './follow-up.actions.ts'
 import {
@@ -91,8 +91,8 @@ export const followUpWithdrawal = followUps.withdrawal({
     await followUps.insert(tx, {...withdrawal, kind})
     const event = {before: {onDay: step.onDay, words: step.words}, reason}
     await findings.change(tx, finding, changes, kind, event)
-    for (const receipt of await listFindingReceipts(tx.db, findingId))
-      if (receipt.followUpId === stepId) await withdrawReceipt(tx, receipt, reason)
+    await withdrawStepReceipts(tx, step, reason)
+    await withdrawPaperEntries(tx, {subject: 'Finding', id: findingId, partId: stepId}, reason)
   },
 })
 
