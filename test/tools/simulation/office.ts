@@ -208,16 +208,17 @@ export class SimulatedOffice {
   }
 
   /**
-   * Submits a form that enters a document as signed on paper today. `signer` is the position of the person who signed
-   * it.
+   * Submits a form that enters a document as signed on paper today. `signer` is the person who signed it, or that
+   * person's position.
    */
-  recordPaper(who: StoryActor, path: string, signer: SimulatedStaffPosition, fields: Fields = {}): Promise<string> {
-    return this.fill(
-      who,
-      path,
-      {doneOn: this.typedToday, signer: `นาย${this.model.holder(signer).name}`, ...fields},
-      sampleScanUpload,
-    )
+  recordPaper(
+    who: StoryActor,
+    path: string,
+    signer: SimulatedStaffPosition | Person,
+    fields: Fields = {},
+  ): Promise<string> {
+    const {name} = typeof signer === 'string' ? this.model.holder(signer) : signer
+    return this.fill(who, path, {doneOn: this.typedToday, signer: `นาย${name}`, ...fields}, sampleScanUpload)
   }
 
   /**

@@ -18,7 +18,14 @@ onceOf(test)(
   async (t) => {
     const {code, output} = await simulate('--seed', '4', '--years', '1')
     t.is(code, 0, output)
-    for (const event of ['with a handover', 'without a handover', 'merger', 'restore', 'neglected duty'])
+    for (const event of [
+      'with a handover',
+      'without a handover',
+      'merger',
+      'restore',
+      'neglected duty',
+      'district round',
+    ])
       t.true(output.includes(event), event)
   },
 )

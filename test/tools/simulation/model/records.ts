@@ -10,9 +10,14 @@ export const units = {
   audit: 'หน่วยงานตรวจสอบภายใน',
   treasury: 'สำนักงานคลังจังหวัดมุกดาหาร',
   energy: 'สำนักงานพลังงานจังหวัดมุกดาหาร',
+  donTan: 'ที่ทำการปกครองอำเภอดอนตาล',
+  dongLuang: 'ที่ทำการปกครองอำเภอดงหลวง',
+  nongSung: 'ที่ทำการปกครองอำเภอหนองสูง',
 }
 export type Unit = keyof typeof units
 export type Agency = 'treasury' | 'energy'
+export const districts = ['donTan', 'dongLuang', 'nongSung'] as const
+export type District = (typeof districts)[number]
 
 const post = (role: string | null, unit: Unit, title: string, level = 'ชำนาญการ', type = 'วิชาการ') => ({
   role,
@@ -143,6 +148,8 @@ export class OfficeModel {
   people: Person[] = []
   employees: Employee[] = []
   holders = new Map<SimulatedStaffPosition, Person>()
+  /** The district chiefs have accounts but no personnel files, so they are not among `people` and never leave. */
+  districtHeads = {} as Record<District, Person>
   isMerged = false
   /** The people who were notified of an appraisal result, by the appraisal's fiscal year. */
   appraised = new Map<number, Set<Person | Employee>>()

@@ -8,8 +8,10 @@ import {complaintStory} from './complaint.ts'
 import {internalControlStory} from './control.ts'
 import {decorationsStory} from './decorations.ts'
 import {developmentStory} from './development.ts'
+import {districtRoundStory} from './district-round.ts'
 import {employeesStory} from './employees.ts'
 import {ethicsStory} from './ethics.ts'
+import {followUpRoundStory} from './follow-up-round.ts'
 import {leaveStatementsStory, leaveStory, sickLeaveStory} from './leave.ts'
 import {meetingsStory} from './meetings.ts'
 import {mergerStory} from './merger.ts'
@@ -50,6 +52,8 @@ export const stories: Record<string, Entry> = {
   'April round': {story: salaryRoundStory('04-01')},
   plan: {story: auditPlanStory},
   'winter audit': {story: auditStory('11-10', '12-10', '01-20')},
+  'district round': {story: districtRoundStory},
+  'follow-up rounds': {story: followUpRoundStory},
   'summer audit': {story: auditStory('06-10', '07-20', '09-01')},
   'annual report': {story: annualReportStory},
   quality: {story: qualityStory, spansYears: true},

@@ -1,9 +1,11 @@
 // Simulates an audit from its notice until all money is repaid. Each step is taken by the current post holder.
+
 import assert from 'node:assert/strict'
 import {buildTextUpload} from '../../../support/modules/audit/answers.ts'
 import {idFromPath} from '../../../support/modules/audit/audit-plans.ts'
 import {findingInput} from '../../../support/modules/audit/findings.ts'
 import {findingResponseInput} from '../../../support/modules/audit/follow-up.ts'
+import {replyRow} from '../../../support/modules/audit/follow-up-round.ts'
 import {auditMeetingInput, procedureInput} from '../../../support/modules/audit/programmes.ts'
 import {workingPaperInput} from '../../../support/modules/audit/working-papers.ts'
 import type {StoryRandom} from '../dice.ts'
@@ -18,14 +20,15 @@ import {
   type StorySteps,
   workDayAfter,
 } from '../office.ts'
-import {listUnstartedAudits, plannedAuditTopics} from './plan.ts'
+import {districtRoundTitle, listUnstartedAudits, plannedAuditTopics} from './plan.ts'
 
 /** A running audit. `people` lists everyone who has taken part, and may therefore be named in its report. */
-type Audit = {path: string; title: string; agency: Agency; people: Set<Person>}
-type Finding = {id: string; baht: number; dueOn: Day}
+type StaffedAudit = {path: string; people: Set<Person>}
+type Audit = StaffedAudit & {title: string; agency: Agency}
+export type Finding = {id: string; baht: number; dueOn: Day}
 
 /** Moves the audit engagement to its next status, using the action that the engagement's page offers. */
-async function advance(office: SimulatedOffice, {path}: Audit, fields: Fields = {}) {
+export async function advance(office: SimulatedOffice, {path}: StaffedAudit, fields: Fields = {}) {
   const {gate} = await office.read('chiefAuditor', path)
   assert(gate.go && gate.blocks.length === 0, `${gate.title}: ${JSON.stringify(gate.blocks)}`)
   await office.fill('chiefAuditor', gate.go.href, {onDay: office.typedToday, ...fields})
@@ -34,7 +37,7 @@ async function advance(office: SimulatedOffice, {path}: Audit, fields: Fields = 
 /**
  * Adds the current auditors to the team, unless a handover has already done so. Auditors who have left are not removed.
  */
-async function staff(office: SimulatedOffice, {path, people}: Audit) {
+export async function staff(office: SimulatedOffice, {path, people}: StaffedAudit) {
   for (const post of ['chiefAuditor', 'auditor'] as const) {
     const person = office.model.holder(post)
     people.add(person)
@@ -53,7 +56,7 @@ async function staff(office: SimulatedOffice, {path, people}: Audit) {
   }
 }
 
-async function* wait(office: SimulatedOffice, audit: Audit, workDays: number): StorySteps {
+export async function* wait(office: SimulatedOffice, audit: StaffedAudit, workDays: number): StorySteps {
   yield workDayAfter(office.today, workDays)
   await staff(office, audit)
 }
@@ -146,10 +149,10 @@ async function distribute(office: SimulatedOffice, {path, title, people}: Audit,
 }
 
 /** Records and verifies a repayment. `returned` is the total repaid so far. */
-async function repay(office: SimulatedOffice, {agency}: Audit, {id, baht}: Finding, returned: number) {
-  const head = office.model.headOf(agency)
+export async function repay(office: SimulatedOffice, head: Person, {id, baht}: Finding, returned: number) {
   const progress = {words: 'นำเงินส่งคลังแล้ว', percent: '100'}
-  if (office.worksOnPaper) await office.recordPaper('auditor', `/audit/findings/${id}/progress-letter`, head, progress)
+  if (office.worksOnPaper)
+    await office.recordPaper('auditor', `/audit/findings/${id}/progress-letter`, head, replyRow(id, progress))
   else await office.fill(head, (await office.read(head, `/audits/findings/${id}`)).progress, progress)
   const outcome = returned === baht ? 'verified' : 'not-verified'
   const earlier = baht - (office.model.debts.get(`/audit/findings/${id}`) ?? baht)
@@ -158,12 +161,12 @@ async function repay(office: SimulatedOffice, {agency}: Audit, {id, baht}: Findi
   office.model.debts.set(`/audit/findings/${id}`, baht - returned)
 }
 
-/** Creates a story that carries out the plan's next audit, starting on a date picked at random from `dates`. */
+/** Creates a story that carries out the plan's next audit of one agency, starting on a date picked at random from `dates`. */
 export const auditStory = (...dates: string[]): Story =>
   async function* (office, dice, year) {
     const {model} = office
     yield dayInFiscalYear(year, dice.pick(dates))
-    const [next] = await listUnstartedAudits(office)
+    const next = (await listUnstartedAudits(office)).find(({title}) => !title.includes(districtRoundTitle))
     if (!next) return
     const topic = plannedAuditTopics.find(({title}) => next.title.includes(title))
     assert(topic, 'the plan has an item that nobody asked for')
@@ -195,11 +198,11 @@ export const auditStory = (...dates: string[]): Story =>
       [formatPrintedDay(report.doneOn), formatPrintedDay(office.today), finding.baht.toLocaleString('en')],
     )
     yield workDayAfter(office.today, 2)
-    await repay(office, audit, finding, dice.between(500, 3000))
+    await repay(office, model.holder(model.headOf(audit.agency)), finding, dice.between(500, 3000))
     firstFollowUp.doneOn = office.today
     const nextFollowUp = model.owe(modelDutyBuilders.followUp(office.today))
     yield workDayAfter(office.today, dice.pick([3, 4, 16]))
-    await repay(office, audit, finding, finding.baht)
+    await repay(office, model.holder(model.headOf(audit.agency)), finding, finding.baht)
     nextFollowUp.doneOn = office.today
     action.doneOn = office.today
     await office.fill('chiefAuditor', `/audit/findings/${finding.id}/closure`, {

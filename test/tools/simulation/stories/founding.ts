@@ -3,7 +3,7 @@ import {findOpenAccountId, getInitialSetupCode} from '#services/accounts'
 import {salaryRoundsTestPath} from '../../../support/modules/salary/salary.ts'
 import {yasothonSetupInput} from '../../../support/services/new-office.ts'
 import type {StoryRandom} from '../dice.ts'
-import {type SimulatedStaffPosition, simulatedStaffPositions, type Unit, units} from '../model/records.ts'
+import {districts, type SimulatedStaffPosition, simulatedStaffPositions, type Unit, units} from '../model/records.ts'
 import {buildCsvUpload, type SimulatedOffice, simulationStartDay} from '../office.ts'
 import {addAccount, addPersonnelFile, confirmRoles, createSimulatedPerson, grantRole} from './staff.ts'
 
@@ -14,6 +14,9 @@ const unitTable = [
   `${units.audit},ตภจ.มห,${units.office},${units.province},กระทรวงมหาดไทย,audit-unit`,
   `${units.treasury},คลจ.มห,${units.province},,กระทรวงการคลัง,agency`,
   `${units.energy},พนจ.มห,${units.province},,กระทรวงพลังงาน,agency`,
+  ...districts.map(
+    (district, at) => `${units[district]},ปค.อ.${at + 1},${units.province},,กระทรวงมหาดไทย,district-office`,
+  ),
 ]
 
 async function setUp(office: SimulatedOffice) {
@@ -46,6 +49,12 @@ export async function setUpSimulatedOffice(office: SimulatedOffice, dice: StoryR
   await addAccount(office, observer)
   for (const post of ['auditor', 'officer'] as const) await grantRole(office, {...observer, post}, simulationStartDay)
   office.accountIds.observer = observer.accountId
+  for (const [at, district] of districts.entries()) {
+    const head = {...model.holder('treasuryHead'), name: `${['อนันต์', 'อาทิตย์', 'อุดม'][at]} ปกครองดี`}
+    await addAccount(office, head)
+    await grantRole(office, head, simulationStartDay, district)
+    model.districtHeads[district] = head
+  }
   await confirmRoles(office, 'hr')
   for (const person of model.people) {
     // The Chief of the Provincial Office turns sixty in the first year.

@@ -8,7 +8,7 @@ import {acceptScheduleInput} from '../../../support/modules/audit/schedule.ts'
 import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear, formatPrintedDay} from '../model/days.ts'
 import {modelDutyBuilders} from '../model/law.ts'
-import {isServingOn, simulatedStaffPositions} from '../model/records.ts'
+import {districts, isServingOn, simulatedStaffPositions} from '../model/records.ts'
 import {type Fields, firstYear, type SimulatedOffice, type Story} from '../office.ts'
 
 export const plannedAuditTopics = [
@@ -16,6 +16,8 @@ export const plannedAuditTopics = [
   {title: 'การเบิกค่าเดินทาง', agency: 'treasury', months: ['8', '9']},
   {title: 'การควบคุมพัสดุ', agency: 'treasury', months: ['5', '6']},
 ] as const
+
+export const districtRoundTitle = 'การรับเงินของอำเภอ'
 
 const conclude = (office: SimulatedOffice, year: string) =>
   office.post('chiefAuditor', '/audit/risk/conclusion', {year, assessedOn: office.typedToday, summary: 'เสี่ยงสูงทุกเรื่อง'})
@@ -25,7 +27,10 @@ type Draft = {path: string; droppedItems: string[]}
 async function typePlan(office: SimulatedOffice, year: string): Promise<Draft> {
   const auditors = (await office.items<{id: string}>('chiefAuditor', '/audit/auditors')).map(({id}) => id)
   const items = []
-  for (const {title, agency, months} of plannedAuditTopics) {
+  const [firstDistrict, ...otherDistricts] = districts
+  const round = {title: districtRoundTitle, agency: firstDistrict, months: ['2', '3']}
+  const ofRound = {isRound: 'yes', otherAgencyIds: otherDistricts.map((district) => office.unitIds[district])}
+  for (const {title, agency, months} of [...plannedAuditTopics, round]) {
     const agencyId = office.unitIds[agency]
     const auditable = await office.post('auditor', '/audit/universe', auditableInput(agencyId, {year, name: title}))
     for (const who of ['chiefAuditor', 'auditor'] as const)
@@ -33,7 +38,7 @@ async function typePlan(office: SimulatedOffice, year: string): Promise<Draft> {
     items.push(
       planItemInput(
         {agency: agencyId, auditors},
-        {what: title, auditableId: idFromPath(auditable), months: [...months]},
+        {what: title, auditableId: idFromPath(auditable), months: [...months], ...(title === round.title && ofRound)},
       ),
     )
   }
@@ -178,7 +183,7 @@ export const annualReportStory: Story = async function* (office, dice, year) {
     name.includes(String(year - 1)),
   )
   const report = begun?.href ?? (await office.post('chiefAuditor', '/audit/annual-reports', {year: String(year - 1)}))
-  const parts = Object.keys((await office.read('chiefAuditor', `${report}/edit`)).form.fields)
+  const parts = ['overview', 'significantRisks', 'fraudRisk', 'complaintSystem', 'financialControl', 'lawsuits']
   await office.fill(
     'chiefAuditor',
     `${report}/edit`,

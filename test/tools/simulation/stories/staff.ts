@@ -85,8 +85,13 @@ export async function addAccount(office: SimulatedOffice, person: Person): Promi
   return accountName
 }
 
-export async function grantRole(office: SimulatedOffice, {post, accountId}: Person, from: Day): Promise<void> {
-  const {role, unit} = simulatedStaffPositions[post]
+export async function grantRole(
+  office: SimulatedOffice,
+  {post, accountId}: Person,
+  from: Day,
+  unit = simulatedStaffPositions[post].unit,
+): Promise<void> {
+  const {role} = simulatedStaffPositions[post]
   if (!role) return
   const unitId = office.unitIds[role === 'unit-head' ? unit : 'province']
   for (const each of [role, ...(extraRolesByPost[post] ?? [])])
