@@ -28,12 +28,29 @@ export const pictures: ScreenshotSpecsByName = {
   sample: {as: 'auditor', path: ledger('/samples/new')},
   finding: {as: 'auditor', path: engagement('fieldwork', '/findings/new')},
   report: {as: 'chief-auditor', path: engagement('response', '/reporting')},
+  agencies: {
+    as: 'chief-auditor',
+    path: createFirstRecordPathResolver('/audit/engagements/:id', ({db}) =>
+      db
+        .selectFrom('engagement')
+        .select('id')
+        .where('id', 'in', db.selectFrom('engagementAgency').select('engagementId').where('position', '>', 0)),
+    ),
+    mark: '#agencies',
+  },
   'follow-up': {
     as: 'chief-auditor',
     path: createFirstRecordPathResolver('/audit/findings/:id', ({db}) =>
       db.selectFrom('finding').select('id').where('state', '=', 'in-progress'),
     ),
     mark: ':has(> a[href$="/follow-ups"])',
+  },
+  round: {
+    as: 'chief-auditor',
+    path: createFirstRecordPathResolver('/audit/findings/rounds/:id', ({db}) =>
+      db.selectFrom('followUpRound').select('id'),
+    ),
+    mark: '.page-actions',
   },
   'annual-report': {as: 'chief-auditor', path: '/audit/annual-reports', mark: '.page-actions'},
   'from-paper': {as: 'chief-auditor', path: engagement('planned', '/from-paper')},
