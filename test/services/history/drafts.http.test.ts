@@ -142,8 +142,8 @@ const search = async (client: Client, text: string): Promise<unknown[]> =>
 
 test('every record that is read only in certain states has a story of its release, or a reason for having none', (t) => {
   const listed = [...Object.keys(storiesBySubject), ...Object.keys(withoutStory)]
-  // Assessments and resolutions are released by the appointment of their reader, which no column shows.
-  t.deepEqual([...listSubjectsReadByState(), 'QualityAssessment', 'Resolution'].sort(), listed.sort())
+  // No column shows the release of these: an audit by the letter to its agency, the others by their reader's appointment.
+  t.deepEqual([...listSubjectsReadByState(), 'AuditNotice', 'QualityAssessment', 'Resolution'].sort(), listed.sort())
 })
 
 for (const [title, story] of Object.values(storiesBySubject).flatMap(Object.entries<Story>))
