@@ -60,6 +60,8 @@ type ShowIssuedOptions = {
   back?: string
   /** If true, the user may see only the latest edition, not the text before a correction. */
   latestOnly?: boolean
+  /** Hides later editions, which are other letters about the same record. */
+  upToEdition?: number | undefined
   /**
    * If true, a hash of the audit trail (its seal) is printed on the document. Recipients outside the office then hold
    * evidence against later changes to the trail.
@@ -91,12 +93,15 @@ export async function showIssuedDocument(
     stamp,
     back,
     latestOnly,
+    upToEdition = Number.POSITIVE_INFINITY,
     withSeal = false,
     secretTitle,
     period,
   }: ShowIssuedOptions = {},
 ): Promise<void> {
-  const editions = (await listDocumentEditions(deps.db, form.name, subjectId)).slice(latestOnly ? -1 : 0)
+  const editions = (await listDocumentEditions(deps.db, form.name, subjectId))
+    .filter(({edition}) => edition <= upToEdition)
+    .slice(latestOnly ? -1 : 0)
   const announced = () => (withholdsOnce ? new Set<string>() : undefined)
   const shown = (model: DocumentPage) =>
     redactModelPassages(

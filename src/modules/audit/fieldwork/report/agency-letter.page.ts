@@ -14,11 +14,14 @@ import {
   draftLetterSendingPath,
   isFirstAgencyLetter,
   listDraftLetters,
+  listEarlierResultLetters,
   listResultLetters,
+  resultLetterEditionPath,
   resultLetterFormPath,
   resultLetterPrintPath,
 } from './agency-letter.ts'
 import type {IssuedDocumentKind} from './distribution.ts'
+import {canPrepareDraftReportLetter} from './draft-letter.page.ts'
 import {listDistributions} from './report.store.ts'
 
 /** `entryId` is the letter's entry in the distribution list, once it has been sent. */
@@ -48,8 +51,14 @@ export async function loadAgencyDocuments(
     note: entry ? null : t('agencyLetter.unsent'),
     links: Object.entries(links).flatMap(([name, href]) => (href ? {label: t(`agencyLetter.link.${name}`), href} : [])),
   })
-  const ifSeveral = (letters: AgencyLetter[]) => (letters.length > 1 ? letters : [])
+  const ifSeveral = <Letter>(letters: Letter[]) => (letters.length > 1 ? letters : [])
   const results = ifSeveral(await listResultLetters(db, engagement))
+  const earlier = await Array.fromAsync(results, async (letter) =>
+    (await listEarlierResultLetters(db, letter)).map(({entry, edition}) =>
+      toRow({...letter, entry}, {print: resultLetterEditionPath(letter, edition)}),
+    ),
+  )
+  const hasDrafts = engagement.draftIssuedOn !== null || canPrepareDraftReportLetter(engagement)
   const all = await listEngagementAgencies(db, engagement.id)
   const notices = (await listDistributions(db, engagement.id)).filter(({paper}) => paper === 'notice')
   const notifies = isOpen && can(ability, 'lead', 'Engagement', engagement)
@@ -70,7 +79,7 @@ export async function loadAgencyDocuments(
           },
         )
       }),
-    'draft-report': ifSeveral(await listDraftLetters(db, engagement)).map((letter) => {
+    'draft-report': ifSeveral(hasDrafts ? await listDraftLetters(db, engagement) : []).map((letter) => {
       const changes = leads && !isFirstAgencyLetter(letter)
       return toRow(letter, {
         print: draftLetterPrintPath(letter),
@@ -78,12 +87,15 @@ export async function loadAgencyDocuments(
         correct: changes && Boolean(letter.entry) && draftLetterCorrectionPath(letter),
       })
     }),
-    report: results.map((letter) => {
-      return toRow(letter, {
-        print: resultLetterPrintPath(letter),
-        record: works && !letter.entry && resultLetterFormPath(letter),
-      })
-    }),
+    report: [
+      ...earlier.flat(),
+      ...results.map((letter) =>
+        toRow(letter, {
+          print: resultLetterPrintPath(letter),
+          record: works && !letter.entry && resultLetterFormPath(letter),
+        }),
+      ),
+    ],
     'follow-up-report': results
       .filter(({findings}) => findings.length > 0)
       .map((letter) => {

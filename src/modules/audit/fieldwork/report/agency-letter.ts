@@ -5,7 +5,12 @@
 import type {Reader} from '#core'
 import {pluckIds} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
-import {loadLastEditionModel} from '#services/documents'
+import {
+  listDocumentEditions,
+  loadDocumentEdition,
+  loadLastEditionModel,
+  parseArchivedDocumentViewModel,
+} from '#services/documents'
 import type {Day} from '#thai'
 import {withQuery} from '#web'
 import {agenciesById} from '../../agencies.ts'
@@ -47,14 +52,18 @@ export const isFirstAgencyLetter = ({id, engagement}: Pick<AgencyLetter, 'id' | 
 export const findStatedResponseDueDate = ({findings: rows}: AgencyLetter): Day | null => rows[0]?.letterDueOn ?? null
 
 type LetterAddress = Pick<AgencyLetter, 'id' | 'engagement'>
-const letterPath = (end: string) => (letter: LetterAddress) =>
-  withQuery(`${engagementReportPath(letter.engagement.id)}/${end}`, {
-    about: isFirstAgencyLetter(letter) ? null : letter.id,
-  })
+const letterPath =
+  (end: string, edition: number | null = null) =>
+  (letter: LetterAddress) =>
+    withQuery(`${engagementReportPath(letter.engagement.id)}/${end}`, {
+      about: isFirstAgencyLetter(letter) ? null : letter.id,
+      edition,
+    })
 export const draftLetterPrintPath = letterPath('draft-letter')
 export const draftLetterSendingPath = letterPath('draft-letter/sending')
 export const draftLetterCorrectionPath = letterPath('draft-letter/correction')
 export const resultLetterPrintPath = letterPath('letter')
+export const resultLetterEditionPath = (letter: LetterAddress, edition: number) => letterPath('letter', edition)(letter)
 export const resultLetterSendingPath = letterPath('letter/sending')
 
 /** The form that records a signed result letter. The audited agency's letter is recorded with the report's distribution. */
@@ -163,8 +172,13 @@ export async function listDraftLetters(db: Reader, engagement: EngagementRow): P
 export const listUnsentDraftLetters = async (db: Reader, engagement: EngagementRow) =>
   (await listDraftLetters(db, engagement)).filter((letter) => !isFirstAgencyLetter(letter) && !letter.entry)
 
-/** `isShared` means that the report also concerns other agencies, including any that were taken out of a round. */
-export type ResultLetter = AgencyLetter & {orders: ReportOrderRow[]; isShared: boolean}
+export type ResultLetter = AgencyLetter & {
+  orders: ReportOrderRow[]
+  /** Whether the report also concerns other agencies, including any that were taken out of a round. */
+  isShared: boolean
+  /** The entries of the agency's letters on earlier editions of the report, oldest first. */
+  earlierEntries: DistributionTable[]
+}
 
 /**
  * Lists the letters that send the decided report's results, one for each agency that was audited or has findings
@@ -180,9 +194,12 @@ export async function listResultLetters(db: Reader, engagement: EngagementRow): 
   const agencies = await agenciesById(db)
   // IDs increase over time, so entries older than the decision are for an earlier version of the report. An email
   // without a letter number is stored with '-'.
-  const entries = (await listDistributions(db, engagement.id)).filter(
-    ({paper, id, letter}) => paper === 'report' && id > decisionId && letter !== '-',
+  const sent = (await listDistributions(db, engagement.id)).filter(
+    ({paper, letter}) => paper === 'report' && letter !== '-',
   )
+  const entries = sent.filter(({id}) => id > decisionId)
+  const listEarlier = (letterId: string, name: string) =>
+    sent.filter((it) => it.id < decisionId && (it.letterId ? it.letterId === letterId : it.recipient === name))
   // The audited agency is found by its name, which may have changed since the letter was archived.
   const archived = await loadLastEditionModel<{sentTo: string}>(db, 'report-letter', engagement.id)
   const firstEntry = entries.find(
@@ -207,11 +224,24 @@ export async function listResultLetters(db: Reader, engagement: EngagementRow): 
       findings: findings.filter(isOwn),
       orders: orders.filter(isOwn),
     }
-    if (agencyId === engagement.agencyId)
-      return {id: engagement.id, agencyName: engagement.agencyName, ...own, entry: firstEntry}
-    const id = audited?.id ?? (firstId(own.findings) || firstId(own.orders))
-    const agencyName = agencies.get(agencyId)?.name ?? ''
-    return {id, agencyName, ...own, entry: entries.find(({letterId}) => letterId === id)}
+    const isFirst = agencyId === engagement.agencyId
+    const id = isFirst ? engagement.id : (audited?.id ?? (firstId(own.findings) || firstId(own.orders)))
+    const agencyName = isFirst ? engagement.agencyName : (agencies.get(agencyId)?.name ?? '')
+    const entry = isFirst ? firstEntry : entries.find(({letterId}) => letterId === id)
+    return {id, agencyName, ...own, entry, earlierEntries: listEarlier(id, agencyName)}
+  })
+}
+
+/** Lists an agency's letters on earlier editions of the report, each with its archived copy that is only for that agency. */
+export async function listEarlierResultLetters(db: Reader, {id, agencyId, earlierEntries}: ResultLetter) {
+  if (earlierEntries.length === 0) return []
+  const copies = await Array.fromAsync(await listDocumentEditions(db, 'report-letter', id), async ({edition}) => {
+    const {model} = await loadDocumentEdition(db, 'report-letter', id, edition)
+    return {...(parseArchivedDocumentViewModel(model) as {agencyId?: string; letter?: string}), edition}
+  })
+  return earlierEntries.flatMap((entry) => {
+    const copy = copies.findLast((each) => each.agencyId === agencyId && each.letter === entry.letter)
+    return copy ? {entry, edition: copy.edition} : []
   })
 }
 

@@ -38,7 +38,7 @@ import {
   resultLetterPrintPath,
 } from './agency-letter.ts'
 import {hasLapsed} from './order.ts'
-import {listDistributions, listEngagementReports} from './report.store.ts'
+import {listEngagementReports} from './report.store.ts'
 import {engagementReportPath, isReportDecided} from './report.ts'
 import {buildReportOrdersSection} from './report-orders.paper.ts'
 import {buildAgencyTestsSection} from './test-results.paper.ts'
@@ -79,15 +79,9 @@ async function buildAgencyPart(db: Reader, letter: ResultLetter): Promise<Docume
   ]
 }
 
-/** Cites the agency's result letter on an earlier edition of the report. IDs increase over time. */
-async function formatEarlierLetterReference(db: Reader, letter: ResultLetter, decisionId: string, office: string) {
-  const earlier = (await listDistributions(db, letter.engagement.id)).findLast(
-    ({id, paper, letterId, recipient, letter: number}) =>
-      paper === 'report' &&
-      id < decisionId &&
-      number !== '-' &&
-      (letterId ? letterId === letter.id : recipient === letter.agencyName),
-  )
+/** Cites the agency's result letter on an earlier edition of the report. */
+function formatEarlierLetterReference({earlierEntries}: ResultLetter, office: string) {
+  const earlier = earlierEntries.at(-1)
   return earlier && `หนังสือ${office} ที่ ${earlier.letter} ลงวันที่ ${formatLongDateOrDash(earlier.sentOn)}`
 }
 
@@ -194,7 +188,7 @@ export const coveringLetter: DocumentTemplate = {
       agencyId,
       enclosed: isShared ? null : enclosed,
       refers:
-        (isAmendedPart && (await formatEarlierLetterReference(db, read, decision.id, names.office))) ||
+        (isAmendedPart && formatEarlierLetterReference(read, names.office)) ||
         formatLetterReference(read, names.office),
       ...signing.model,
       responsibleUnit: names.unit,

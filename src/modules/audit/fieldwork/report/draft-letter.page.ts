@@ -38,7 +38,7 @@ import {buildAgencyTestsSection} from './test-results.paper.ts'
  * Whether the letter for the draft report can be drafted. This is already possible during fieldwork, because one form
  * both ends fieldwork and records the signed letter.
  */
-const canPrepareDraftReportLetter = (engagement: EngagementRow): boolean =>
+export const canPrepareDraftReportLetter = (engagement: EngagementRow): boolean =>
   !isConsulting(engagement) && !engagement.draftIssuedOn && ['fieldwork', 'draft-report'].includes(engagement.state)
 
 export const isDraftLetterUnsent = (letter: AgencyLetter): boolean =>

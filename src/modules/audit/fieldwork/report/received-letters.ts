@@ -15,6 +15,7 @@ import {
   isArchivedForOneAgency,
   isFirstAgencyLetter,
   listDraftLetters,
+  listEarlierResultLetters,
   listResultLetters,
   mayDraftLetterShowOthers,
   selectAgencyRows,
@@ -29,6 +30,8 @@ export type ReceivedLetter = {
   template: DocumentTemplate
   subjectId: string
   entry: Pick<DistributionTable, 'letter' | 'sentOn'>
+  /** The archived edition, if it is not the latest. */
+  edition?: number
 }
 
 /** Lists the archived documents that were sent to an agency and hold nothing about another agency. */
@@ -68,7 +71,12 @@ export async function listReceivedLetters(
   }
 
   const [result] = await selectAgencyRows(db, agency, await listResultLetters(db, engagement))
-  if (!result?.entry) return letters
+  if (!result) return letters
+  for (const earlier of await listEarlierResultLetters(db, result)) {
+    const letter = {name: `result-${earlier.edition}`, label: 'auditee.letters.earlierResult', template: coveringLetter}
+    letters.push({...letter, ...earlier, subjectId: result.id})
+  }
+  if (!result.entry) return letters
   if (!result.isShared || (await isArchivedForOneAgency(db, coveringLetter.name, result.id)))
     await add('result', 'auditee.letters.result', coveringLetter, result.entry, result.id)
   if (!result.isShared) await add('report', 'distribution.paper.report', engagementReportMemo, result.entry, result.id)

@@ -141,8 +141,8 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
     orNotFound(await findEngagementAgency(db, id)),
     clock.today(),
   )
-  const {template, subjectId} = orNotFound(letters.find((letter) => letter.name === name))
-  const options = {latestOnly: true, back: auditeeNoticePath(id), withSeal: name === 'report'}
+  const {template, subjectId, edition} = orNotFound(letters.find((letter) => letter.name === name))
+  const options = {latestOnly: true, upToEdition: edition, back: auditeeNoticePath(id), withSeal: name === 'report'}
   await showIssuedDocument(ctx, deps, template, subjectId, options)
 }
 

@@ -6,7 +6,7 @@ import {
   postAndAssertAccepted,
   readPageJson,
 } from '../../../../support/modules/audit/audit-plans.ts'
-import {districtOffice, setUpDistrictRound} from '../../../../support/modules/audit/district-round.ts'
+import {commonFinding, districtOffice, setUpDistrictRound} from '../../../../support/modules/audit/district-round.ts'
 import {open, wrongFields} from '../../../../support/modules/audit/stage-forms.ts'
 
 test('one agency’s part of a common finding is withdrawn before the report in that agency’s name', async (t) => {
@@ -82,4 +82,48 @@ test('an agency’s letter on an amended report says so, and cites its first res
     [...letters.matchAll(/ตามรายงานฉบับที่ 2\) เรียน \S+ อ้างถึง \S+ ที่ มห (\d+)/g)].map(([, number]) => number),
     ['301', '302', '303', '304', '305'],
   )
+})
+
+test('an agency and the auditors can still open the result letter on an earlier edition of the report', async (t) => {
+  const {chief, governor, engagement, submit, heads} = await setUpDistrictRound(t, 'decided')
+  await submit(chief, `${engagement}/closing`, () => ({letter: 'มห 301'}))
+  await submit(chief, `${engagement}/report/revision`, () => ({reason: 'ยอดผิด'}))
+  const request = await postAndAssertAccepted(t, chief, `${engagement}/report/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${request}/signature`, instructionDecisionInput)
+  const readNumber = async (reader: typeof chief, href: string) => (await readPageJson(reader, href)).letter
+  const readReceived = () =>
+    Array.fromAsync(heads.slice(0, 2), async (head) => {
+      const {letters} = await readPageJson(head, (await readPageJson(head, '/audits')).items[0].href)
+      const results: {href: string}[] = letters.filter(({href}: {href: string}) => href.includes('result'))
+      return (await Array.fromAsync(results, ({href}) => readNumber(head, `${href}&edition=1`))).join()
+    })
+  t.deepEqual(await readReceived(), ['มห 301', 'มห 302'])
+  await submit(chief, `${engagement}/closing`, () => ({letter: 'มห 401'}))
+  t.deepEqual(await readReceived(), ['มห 301,มห 401', 'มห 302,มห 402'])
+  const {papers} = await readPageJson(chief, `${engagement}/distribution`)
+  for (const number of ['มห 301', 'มห 302', 'มห 402']) {
+    const {links} = papers[2].rows.find(({letter}: {letter: string}) => letter === number)
+    t.is(await readNumber(chief, links[0].href), number)
+  }
+})
+
+test('the request to withdraw a finding cites the governor’s orders by their numbers in the report', async (t) => {
+  const {chief, auditor, engagement, findings, submit, steps, cellNamer, inRow} = await setUpDistrictRound(t, 'results')
+  const second = await inRow(1, {...commonFinding, title: 'เงินขาด', recommendation: 'ให้ชดใช้'})
+  const failed = {[(await cellNamer())('outcome', 1, 3)]: 'failed', sign: 'yes'}
+  await submit(auditor, `${engagement}/grid`, () => ({...second, ...failed}))
+  for (const step of [steps.drafts, steps.responses, steps.decided]) await step()
+  const own = (await findings()).at(-1)
+  const edition = await submit(auditor, `/audit/findings/${own?.id}/editions/withdrawal`, () => ({reason: 'พบใบนำส่ง'}))
+  const proposal = {route: 'governor', note: '', version: '1'}
+  const request = await postAndAssertAccepted(t, chief, `${edition}/proposal`, proposal)
+  t.regex(await fetchPageText(chief, request), /ข้อสั่งการที่ให้ไว้แก่หน่วยรับตรวจ ข้อ 2 \(ข้อตรวจพบที่ 2\)/)
+})
+
+test('the distribution list links to no draft letter before there can be one', async (t) => {
+  const {chief, engagement, steps} = await setUpDistrictRound(t, 'notified')
+  const countDrafts = async () => (await readPageJson(chief, `${engagement}/distribution`)).papers[1].agencies.length
+  t.is(await countDrafts(), 0)
+  await steps.fieldwork()
+  t.is(await countDrafts(), 5)
 })

@@ -34,12 +34,17 @@ import {
  * Lists all of the governor's orders to the finding's agency. They are not filtered by finding, because an order may
  * concern a finding without naming it.
  */
-function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): DocumentBlock[] {
+function orderBlocks(
+  orders: readonly {number: number; what: string; about: string}[],
+  {kind}: FindingEditionTable,
+): DocumentBlock[] {
   if (orders.length === 0) return []
   const follows = kind === 'withdrawal' ? 'เป็นอันยุติ' : 'ให้ปฏิบัติตามข้อตรวจพบฉบับที่แก้ไข'
   return [
     headingBlock('ข้อสั่งการที่ให้ไว้แก่หน่วยรับตรวจ'),
-    ...orders.flatMap(({what}, at) => buildLabelledDocumentBlocks(`${at + 1}.`, what)),
+    ...orders.flatMap(({number, what, about}) =>
+      buildLabelledDocumentBlocks(`ข้อ ${number}${about && ` (${about})`}`, what),
+    ),
     textBlock(`เมื่ออนุมัติแล้ว ข้อสั่งการเฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้${follows} ส่วนอื่นคงเดิม`),
   ]
 }
