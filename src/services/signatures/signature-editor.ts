@@ -29,6 +29,8 @@ export type SignatureEditor = {
   version: number
   /** The page that shows the paper, to which the forms lead back. */
   href: string
+  /** The form's own address, if the editor needs query parameters to be loaded again. */
+  action?: string
   /** Returns the name of that page, and a phrase that says which signature is meant. */
   describe(t: Translate, lang: Lang): Promise<{name: string; about: string}>
   /** The current values. The form has only the fields that are named here. */

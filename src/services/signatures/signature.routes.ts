@@ -136,6 +136,7 @@ export function addSignatureForm(router: Routes, deps: Deps, path: string, loadE
           isCorrecting(editor) && !editor.listScans ? 'paperRecord.form.correction.titleNoScan' : `${key}.title`,
         ),
         lead: t(`${key}.lead`, {about}),
+        ...(editor.action && {action: editor.action}),
         callout: (await callout?.(t)) ?? toWithdraw,
       }
     },

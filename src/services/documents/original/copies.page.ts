@@ -71,7 +71,7 @@ export async function showWithSignedCopies(
   const reworded = own ? [{text: t('original.copy.reworded', {day: bangkokDay(own.recordedAt)}), href: null}] : []
   const editor = withQuery(editDocumentWordingPath(name, wordingId), periodQuery(wordingPeriod))
   const parts = author?.stage === 'draft' && (editable ?? (await draft?.(deps, deps.db, wordingId)))
-  const addCopy = withQuery(copiesPath, {period, periodTo: wordingPeriod?.to})
+  const addCopy = withQuery(copiesPath, {period, ...periodQuery(wordingPeriod)})
   await sendDocument(ctx, deps, view, model, {
     notes: [...notes, ...reworded, ...caveat, ...copies],
     listActions: (letters) => [

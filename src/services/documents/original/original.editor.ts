@@ -10,13 +10,15 @@ import {
   signaturePath,
   signedPaperFieldOptions,
 } from '#services/signatures'
-import {isDay} from '#thai'
-import {field, type Input, parseQueryParams, type Upload} from '#web'
+
+import {field, type Input, parseQueryParams, type Upload, withQuery} from '#web'
 import {buildFieldError} from '#web/fields'
 import {chooseDocumentSigner, recordSignerChoice} from '../draft/draft.actions.ts'
 import {isSameSignature, recordedSignerId} from '../draft/signing.ts'
 import {findLastEdition, issuedDocumentById, signedCopyKind} from '../issued.store.ts'
 import {hashDocumentText} from '../layout/same-content.ts'
+import {signedCopiesPath} from '../paths.ts'
+import {periodQuery} from '../period.ts'
 import {parseDocumentHtml} from '../sheet-html.ts'
 import {listEditableDocuments} from '../wording/editable.ts'
 import {endCustomWording} from '../wording/wording.actions.ts'
@@ -239,6 +241,7 @@ export async function loadOriginalEditor(
     },
     version: signature?.version ?? 0,
     href: paper.href,
+    ...(address.period && {action: withQuery(signedCopiesPath(kind, subjectId), periodQuery(address.period))}),
     async describe(t) {
       const what = (await loadSignedPaperTitle(deps, paper)) || t('original.document')
       return {name: t('original.document'), about: day ? t('paperRecord.about', {what, day}) : what}
@@ -250,12 +253,11 @@ export async function loadOriginalEditor(
     },
     async suggest(ctx) {
       if (row) return {}
-      const {period, periodTo = ''} = parseQueryParams(ctx)
+      const {period} = parseQueryParams(ctx)
+      const to = address.period?.to
       const today = deps.clock.today()
-      const closing =
-        isDay(periodTo) &&
-        (await template?.readClosingBalance?.(deps.db, subjectId, periodTo < today ? periodTo : today))
-      return {period, ...closing, signer: signing && (await proposeDocumentSigner(deps.db, paper, signing))}
+      const closing = to && (await template?.readClosingBalance?.(deps.db, subjectId, to < today ? to : today))
+      return {period, ...(closing || {}), signer: signing && (await proposeDocumentSigner(deps.db, paper, signing))}
     },
     power: buildPaperSigningPolicy(paper, deps.clock.today()),
     buildSignerWidget: () => buildDocumentSignerWidget(signing, block),

@@ -5,6 +5,7 @@ import {orNotFound} from '#lib'
 import {addSignatureForm} from '#services/signatures'
 import type {Ctx, Routes} from '#web'
 import {signedCopiesPath, signedOriginalPath} from '../paths.ts'
+import {readRequestedPeriod} from '../period.ts'
 import {loadOriginalEditor} from './original.editor.ts'
 import {sendScanFile} from './original.page.ts'
 import {loadSignedPaper} from './signed-paper.ts'
@@ -19,7 +20,10 @@ export function signedOriginalRoutes(router: Routes, deps: Deps): void {
   const copiesPath = signedCopiesPath(':kind', ':id')
   for (const path of [signedOriginalPath(':kind', ':id', ':edition'), copiesPath])
     addSignatureForm(router, deps, path, (reading, ctx) =>
-      loadOriginalEditor(reading, ctx.state.caller, readAddress(ctx, path === copiesPath)),
+      loadOriginalEditor(reading, ctx.state.caller, {
+        ...readAddress(ctx, path === copiesPath),
+        period: path === copiesPath ? readRequestedPeriod(ctx) : undefined,
+      }),
     )
 
   router.get(`${copiesPath}/:edition/scan`, async (ctx) => {

@@ -16,17 +16,22 @@ import {hasSecrecyMark} from '../elements.ts'
 import {parseArchivedDocumentViewModel} from '../frozen-content.ts'
 import {listDocumentEditions, loadDocumentEdition, signedCopyKind} from '../issued.store.ts'
 import {hasBlankNumber} from '../layout/registry-number.ts'
+import type {DocumentPeriod} from '../period.ts'
 import {parseDocumentHtml} from '../sheet-html.ts'
 import type {DocumentPage} from '../show-document.ts'
 import {nullIfRefused} from '../template.ts'
 import {fillRestrictedPassages, redactPassages} from '../withheld.ts'
-import {type EditableDocument, listEditableDocuments} from '../wording/editable.ts'
+import {type EditableDocument, requireEditableDocument} from '../wording/editable.ts'
 import {bearsSignature, readArchivedSignature, readPrintedNumbers} from './archived-signature.ts'
 import {findSignedOriginal} from './original.store.ts'
 import {canOpenEditionScan, readPrintedDate} from './original.ts'
 
-/** `edition` is null for a copy that is not recorded yet. */
-export type SignedPaperAddress = DocumentAddress & {edition: number | null; isCopy: boolean}
+/** `edition` is null for a copy that is not recorded yet, and `period` is what such a copy of a recurring report covers. */
+export type SignedPaperAddress = DocumentAddress & {
+  edition: number | null
+  isCopy: boolean
+  period?: DocumentPeriod | undefined
+}
 
 export type SignedPaper = Awaited<ReturnType<typeof loadSignedPaper>>
 
@@ -34,9 +39,9 @@ export type SignedPaper = Awaited<ReturnType<typeof loadSignedPaper>>
 export async function loadSignedPaper(deps: Deps, caller: Caller, address: SignedPaperAddress) {
   const {db} = deps
   const {kind, subjectId, edition, isCopy} = address
-  const document = (await listEditableDocuments(deps)).find(({name}) => name === kind)
-  const template = isCopy ? undefined : document?.template
-  if (!document || !(isCopy ? document.isNeverArchived : template)) throw notFound()
+  const document = await requireEditableDocument(deps, caller, kind, address.period)
+  const template = isCopy ? undefined : document.template
+  if (!(isCopy ? document.isNeverArchived : template)) throw notFound()
   const author = await document.requireAuthor(deps, db, caller, subjectId)
   const archiveKind = isCopy ? signedCopyKind(kind) : kind
   const editions = await listDocumentEditions(db, archiveKind, subjectId)
@@ -80,6 +85,8 @@ async function loadSigning(deps: Deps, document: EditableDocument, {subjectId, i
 /** Returns the title of a paper as its author may read it. A secret document is named only by its `secretTitle`. */
 export async function loadSignedPaperTitle(deps: Deps, paper: SignedPaper): Promise<string | undefined> {
   const {document, subjectId, row, isCopy, secretCase, fill = {}, may = () => false} = paper
+  // A recorded copy of a recurring report has only the label of its period, and today's draft would name another.
+  if (isCopy && row && document.template?.forPeriod) return row.reason ?? undefined
   const edition = isCopy ? null : row
   const model = edition ? parseArchivedDocumentViewModel(edition.model) : await document.draft(deps, deps.db, subjectId)
   const {title, secretTitle} = (model ?? {}) as Partial<DocumentPage>

@@ -79,6 +79,14 @@ export async function listEditableDocuments(deps: Pick<Deps, 'modules'>): Promis
   return [...(await loadDocumentTemplates(deps)).flatMap(fromTemplate), ...declared, ...requests.flat()]
 }
 
+/** Finds a document by its name. A recurring report then covers `period`. @throws Refusal not-found */
+export async function requireEditableDocument(deps: Deps, caller: Caller, name: string, period?: DocumentPeriod) {
+  const listed = orNotFound((await listEditableDocuments(deps)).find((each) => each.name === name))
+  const ofPeriod = period && listed.template?.forPeriod?.(period, caller)
+  const [editable = listed] = ofPeriod ? fromTemplate(ofPeriod) : []
+  return editable
+}
+
 /** Stands in for the wording of a document that has none. Its saved versions have no text, and detect concurrent edits. */
 const buildEmptyWording = ({signing, sheetText = ''}: Draft, unitId: string | null): Wording => ({
   kind: 'no-wording',
@@ -102,9 +110,7 @@ export async function loadDocumentForEditing(
   subjectId: string,
   period?: DocumentPeriod,
 ) {
-  const listed = orNotFound((await listEditableDocuments(deps)).find((each) => each.name === name))
-  const ofPeriod = period && listed.template?.forPeriod?.(period, caller)
-  const [editable = listed] = ofPeriod ? fromTemplate(ofPeriod) : []
+  const editable = await requireEditableDocument(deps, caller, name, period)
   const {may = () => false, fill = {}, ...author} = await editable.requireAuthor(deps, db, caller, subjectId)
   const draft = await editable.draft(deps, db, subjectId)
   if (!draft || !(draft.wording || draft.signing || draft.letters?.length)) throw notFound()

@@ -1,12 +1,12 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {conflict, notFound, Refusal} from '#lib'
+import {conflict} from '#lib'
 import {buildSignerWidget, optionalSignerField} from '#services/signatures'
-import {type Ctx, field, formGroup, parseFields, parseQueryParams, type Routes, translatorFor} from '#web'
+import {field, formGroup, parseQueryParams, type Routes, translatorFor} from '#web'
 import {checkboxFlag} from '#web/fields'
 import {urgencies} from '../body.ts'
 import {editDocumentWordingPath} from '../paths.ts'
-import type {DocumentPeriod} from '../period.ts'
+import {readRequestedPeriod} from '../period.ts'
 import {type EditedDocument, loadDocumentForEditing} from './editable.ts'
 import {findEditorTitle} from './editor-title.ts'
 import {buildLetterFields, readLetterChanges, readLetterFormValues, validateLetterChanges} from './letter-form.ts'
@@ -22,21 +22,6 @@ import {maxWordingLength, normaliseWording} from './wording.ts'
 
 const blankLetter = {subject: '', to: '', references: '', enclosed: '', copies: ''}
 
-const periodFields = {from: field.date(), to: field.date()}
-
-/** Reads the period that a report's print page passes to the editor. @throws Refusal not-found if the days are invalid */
-function requestedPeriod(ctx: Ctx): DocumentPeriod | undefined {
-  const {periodFrom: from, periodTo: to} = parseQueryParams(ctx)
-  if (!from && !to) return undefined
-  try {
-    const period = parseFields(periodFields, {from, to})
-    if (period.from <= period.to) return period
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-  }
-  throw notFound()
-}
-
 export function wordingRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EditedDocument>(router, deps, {
     messages: 'wording',
@@ -47,7 +32,7 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
         ctx.state.caller,
         String(ctx.params.kind),
         String(ctx.params.id),
-        requestedPeriod(ctx),
+        readRequestedPeriod(ctx),
       ),
     above: (document) => [redactPassagesWithheldFromAuthor({label: document.title, href: document.href}, document)],
   })

@@ -44,7 +44,7 @@ async function reportedYear(t: ExecutionContext, sentOn = '2027-10-01') {
   await postAndAssertAccepted(t, chief, `${annual}/proposal`, {route: 'governor', note: ''})
   const {text} = await chief.client.get('/audit/findings/report?from=1/10/2569&to=30/9/2570')
   const [, copies = '', periodTo] = /(\/documents\/[\w/-]+\/signed-copies)[^"]*(\d{4}-\d\d-\d\d)"/.exec(text) ?? []
-  await form(`${copies}?periodTo=${periodTo}`).send({paperNumber: 'มห 901', doneOn: sentOn})
+  await form(`${copies}?periodFrom=2026-10-01&periodTo=${periodTo}`).send({paperNumber: 'มห 901', doneOn: sentOn})
   const copy = await findSignedCopyForm(chief.client, copies, 'มห 901')
   setToday(deps, '2027-10-20')
   const next = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2571'})
