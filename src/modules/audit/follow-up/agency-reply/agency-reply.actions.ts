@@ -3,6 +3,7 @@
 import type {Deps, ReasonOnlyInput, RunnableCorrection, Tx} from '#core'
 import {orNotFound, Refusal} from '#lib'
 import {type DatedSignature, loadSignatureHandler, withdrawPaperEntries} from '#services/signatures'
+import {formatBaht} from '#thai'
 import type {Input} from '#web'
 import {type letterFields, recordLetterForFindings} from '../../fieldwork/stage/response-letter.ts'
 import {recordProgressLetter, recordRepaymentLetter} from '../../from-paper/letter.actions.ts'
@@ -12,8 +13,8 @@ import {listFindingReceipts} from '../finding/receipt/receipt.store.ts'
 import {findReplyWithEntry, listAgencyReplies} from './agency-reply.store.ts'
 import {findRepeatedReceipt, isRowBlank, type ReplyRow, toResponseRow} from './agency-reply.ts'
 
-/** The text of a step whose row states nothing but a receipt. */
-const receiptOnlyText = 'แจ้งการส่งเงินคืน'
+/** Builds the text of a step whose row states nothing but a receipt. */
+const describeReceipt = (amount: number) => `แจ้งการส่งเงินคืน ${formatBaht(amount)} บาท`
 
 /** Records what a letter says about each finding. A blank row is skipped, and so is a receipt that is already stored. */
 export async function recordAgencyReply(
@@ -26,7 +27,7 @@ export async function recordAgencyReply(
     const lock = () => lockFindingForFollowUp(tx, id, 'follow-up', null)
     await recordLetterForFindings(tx, deps, [await lock()], {...letter, rows: toResponseRow(row)})
     if (!words && !returned) continue
-    const report = {...letter, words: words ?? receiptOnlyText, version: (await lock()).version}
+    const report = {...letter, words: words ?? describeReceipt(returned ?? 0), version: (await lock()).version}
     const followUpId = await (percent === null
       ? recordRepaymentLetter(tx, deps, id, report)
       : recordProgressLetter(tx, deps, id, {...report, percent}))

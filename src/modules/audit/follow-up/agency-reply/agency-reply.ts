@@ -35,7 +35,11 @@ const responseFields = {
   owner,
   actionDueOn,
 }
-const percent = field.integer(0, 100, {label: 'auditee.progressForm.percent', optional: true})
+const percent = field.integer(0, 100, {
+  label: 'auditee.progressForm.percent',
+  optional: true,
+  neededWhen: 'agencyReply.needed.percent',
+})
 const words = field.prose(8000, {label: 'auditee.progressForm.words', optional: true, rows: 3})
 const receiptFields = {
   returned: field.money({}, {label: 'receipt.field.amount', optional: true}),

@@ -7,9 +7,10 @@ import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {type LetterBatchInput, numberLetters} from '../../letter-batch.ts'
 import {findings} from '../finding/finding.store.ts'
-import {recordFollowUp, saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
+import {lockFindingForFollowUp, saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
 import {listEffectiveFollowUps} from '../finding/follow-up/follow-up.store.ts'
 import {followUpWithdrawal} from '../finding/follow-up/follow-up.withdrawal.actions.ts'
+import type {FindingTable} from '../finding/tables.ts'
 import {followUpLetter} from './letter.paper.ts'
 import {findKeptReplyTable} from './reply-table.store.ts'
 import {assertRoundOpen, lockOpenRound, removeUnsentLetters} from './round.actions.ts'
@@ -27,6 +28,12 @@ const t = translator('th')
 
 const describeFollowUp = (round: Quarter, {remindsId}: FollowUpLetterTable, letter: string) =>
   t(remindsId ? 'followUpRound.step.reminder' : 'followUpRound.step.letter', {quarter: formatQuarter(round, t), letter})
+
+/** A letter only asks for a report, so it leaves the finding's status as it is. */
+function saveLetterStep(tx: Tx, finding: FindingTable, step: {onDay: Day; words: string}): Promise<string> {
+  const isLatest = step.onDay > (finding.lastFollowedUpOn ?? '')
+  return saveFollowUp(tx, finding, 'followed-up', step, isLatest ? {lastFollowedUpOn: step.onDay} : {})
+}
 
 /** A letter that is entered late cannot have listed the findings that came after its date. */
 const listFindingsKnownOn = ({findings}: RoundLetter, day: Day) =>
@@ -72,10 +79,10 @@ export async function sendFollowUpLetters(
   for (const {number, signed, ...letter} of numbered) {
     const {id, agencyId, dueOn} = letter
     const findingIds = (await findKeptReplyTable(tx.db, id, sentOn))?.findingIds ?? listFindingIdsOnDate(letter)
-    const step = {onDay: sentOn, words: describeFollowUp(round, letter, number), returned: null}
+    const step = {onDay: sentOn, words: describeFollowUp(round, letter, number)}
     const followUpIds: string[] = []
     for (const row of (await listOpenOrOwingFindings(tx.db, unitId)).filter((each) => findingIds.includes(each.id)))
-      followUpIds.push(await recordFollowUp(tx, row.id, {...step, version: row.version}))
+      followUpIds.push(await saveLetterStep(tx, await lockFindingForFollowUp(tx, row.id, 'follow-up', null), step))
     const lists = {findingIds: JSON.stringify(findingIds), followUpIds: JSON.stringify(followUpIds)}
     const changes = {agencyId, dueOn, letter: number, sentOn, ...lists}
     await followUpLetters.change(tx, await followUpLetters.locked(tx, id, null), changes, 'letter-sent', {unitId})
@@ -116,12 +123,9 @@ export const followUpLetterCorrection = followUpLetters.correction({
     const problems = validateLetterDate(round, letter, sentOn, tx.today)
     if (problems.length > 0) throw invalid(problems)
     const step = {onDay: sentOn, words: describeFollowUp(round, row, input.letter)}
-    // `recordFollowUp` would refuse a finding that has been closed since the letter was sent.
-    const followUpIds = await Array.fromAsync(await withdrawLetterSteps(tx, deps, letter, reason), async (id) => {
-      const finding = await findings.locked(tx, id, null)
-      const isLatest = sentOn > (finding.lastFollowedUpOn ?? '')
-      return saveFollowUp(tx, finding, 'followed-up', step, isLatest ? {lastFollowedUpOn: sentOn} : {})
-    })
+    const followUpIds = await Array.fromAsync(await withdrawLetterSteps(tx, deps, letter, reason), async (id) =>
+      saveLetterStep(tx, await findings.locked(tx, id, null), step),
+    )
     const changes = {...input, followUpIds: JSON.stringify(followUpIds)}
     await followUpLetters.change(tx, row, changes, 'letter-corrected', {unitId: round.unitId, reason})
     await archiveCorrectedLetter(tx, deps, followUpLetter, row.id, {...input, reason})

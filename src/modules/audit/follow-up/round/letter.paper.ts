@@ -11,6 +11,8 @@ import {formatAuditWorkPhrase} from '../../fieldwork/engagement/engagement.ts'
 import {loadAuditeeAddressee, loadAuditLetterParties} from '../../fieldwork/engagement/notice.page.ts'
 import {omitSharedComment} from '../../fieldwork/report/order.ts'
 import {loadAuditLetterSigning} from '../../letter-signing.ts'
+import {summariseResponse} from '../finding/answer/answer.paper.ts'
+import {loadResponsesAsOf} from '../finding/answer/answer.store.ts'
 import {listEffectiveFollowUps} from '../finding/follow-up/follow-up.store.ts'
 import {isGovernorOrderEntry} from '../finding/follow-up/follow-up.ts'
 import {formatFindingSource} from '../finding/others/others.paper.ts'
@@ -45,13 +47,24 @@ async function buildReplyRow(db: Reader, finding: RoundFinding, number: number, 
   const all = await omitSharedComment(db, finding, await listEffectiveFollowUps(db, finding.id))
   const steps = all.filter(({onDay}) => onDay <= day)
   const order = steps.findLast(isGovernorOrderEntry)?.words
-  const progress = steps.findLast(({kind}) => kind === 'progress' || kind === 'repayment-reported')
+  const progress = steps.findLast(({kind}) => kind === 'progress')
+  const repayment = steps
+    .slice(progress ? steps.indexOf(progress) : 0)
+    .findLast(({kind}) => kind === 'repayment-reported')
+  const response = (await loadResponsesAsOf(db, [finding.id], day)).get(finding.id)
   const setback = steps
     .slice(progress ? steps.indexOf(progress) : 0)
     .findLast(({kind}) => kind === 'not-verified' || kind === 'reopened')
   const outstanding = calculateOutstandingOn(finding, day)
   const percent = typeof progress?.percent === 'number' ? ` ร้อยละ ${progress.percent}` : ''
   const lines = (...texts: (string | false | null | undefined)[]) => texts.filter(Boolean).join('\n')
+  const isUnanswered = finding.state === 'issued' || (respondedOn ?? '') > day
+  const reports = lines(
+    progress
+      ? lines(short(progress.onDay) + percent, shorten(progress.words))
+      : response && lines(short(response.confirmedOn), shorten(summariseResponse(response))),
+    repayment && lines(short(repayment.onDay), shorten(repayment.words)),
+  )
   return {
     number,
     title,
@@ -65,11 +78,8 @@ async function buildReplyRow(db: Reader, finding: RoundFinding, number: number, 
     ),
     outstanding: outstanding ? formatBaht(outstanding) : '-',
     progress: lines(
-      progress
-        ? lines(short(progress.onDay) + percent, shorten(progress.words))
-        : finding.state === 'issued' || (respondedOn ?? '') > day
-          ? 'ยังไม่ได้ชี้แจง โปรดระบุด้วยว่าเห็นด้วยหรือไม่'
-          : 'ยังไม่ได้รายงาน',
+      reports,
+      isUnanswered ? 'ยังไม่ได้ชี้แจง โปรดระบุด้วยว่าเห็นด้วยหรือไม่' : !reports && 'ยังไม่ได้รายงาน',
       setback &&
         `${short(setback.onDay)} ${translator('th')(`followUp.kind.${setback.kind}`)}: ${shorten(setback.words)}`,
     ),
@@ -81,12 +91,12 @@ async function buildReplyTable(db: Reader, {findings}: RoundLetter, first: Round
   const order = first.sentOn ? readLetterFindingIds(first) : pluckIds(findings)
   return {
     findingIds: pluckIds(findings),
-
     engagementIds: [...new Set(findings.flatMap(({engagementId}) => engagementId ?? []))],
     owed: findings.reduce((sum, each) => sum + calculateOutstandingOn(each, day), 0),
     rows: await Array.fromAsync(findings, (each) => buildReplyRow(db, each, order.indexOf(each.id) + 1, day)),
   }
 }
+
 export const followUpLetter: DocumentTemplate = {
   name: followUpLetterKind,
   view: 'audit/follow-up/round/letter',

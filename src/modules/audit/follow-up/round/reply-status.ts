@@ -1,7 +1,7 @@
 // Derives whether an agency has answered a follow-up letter. A report through the agency's own account counts like one
 // that came by letter.
 
-import type {Day} from '#thai'
+import {addDays, type Day} from '#thai'
 import {calculateFindingBalance, type FindingRepayment} from '../finding/balance.ts'
 import {calculateRepaidAsOf} from '../finding/receipt/receipt.ts'
 import type {FindingReceiptTable, FindingTable} from '../finding/tables.ts'
@@ -22,8 +22,8 @@ export const needsFollowUpOn = (finding: AnswerableFinding, day: Day): boolean =
   finding.state !== 'withdrawn' &&
   (!isCorrectedOn(finding, day) || calculateOutstandingOn(finding, day) > 0)
 
-/** `notNeeded` means that the findings were settled without a reply. */
-type ReplyState = 'waiting' | 'partly' | 'replied' | 'notNeeded'
+/** `notNeeded` means that the findings were settled without a reply, and `restNotNeeded` that some of them were. */
+type ReplyState = 'waiting' | 'partly' | 'replied' | 'restNotNeeded' | 'notNeeded'
 
 /** Derives the reply to a letter as of `day`. `awaited` are the findings that still need an answer. */
 export function deriveReply<Finding extends AnswerableFinding>(findings: readonly Finding[], sentOn: Day, day: Day) {
@@ -37,7 +37,12 @@ export function deriveReply<Finding extends AnswerableFinding>(findings: readonl
   // A receipt is older than the letter that encloses it, so its date is used only if there is no report.
   const days = reports.length > 0 ? reports : answered.flatMap((each) => findReceiptDay(each) ?? [])
   const repliedOn = days.sort().at(-1) ?? null
+  // A finding that needed nothing any more on the letter's date was not left unanswered.
+  const askedCount = findings.filter(
+    (each) => answered.includes(each) || awaited.includes(each) || needsFollowUpOn(each, addDays(sentOn, -1)),
+  ).length
+  const settledState = answered.length < askedCount ? 'restNotNeeded' : 'replied'
   const state: ReplyState =
-    awaited.length > 0 ? (repliedOn ? 'partly' : 'waiting') : repliedOn ? 'replied' : 'notNeeded'
-  return {state, repliedOn, awaited, answeredCount: answered.length}
+    awaited.length > 0 ? (repliedOn ? 'partly' : 'waiting') : repliedOn ? settledState : 'notNeeded'
+  return {state, repliedOn, awaited, answeredCount: answered.length, askedCount}
 }

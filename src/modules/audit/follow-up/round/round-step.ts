@@ -33,12 +33,13 @@ export function buildRoundReportPath(round: RoundProgress, today: Day): string {
 }
 
 /** Says whether and when an agency replied. */
-export function describeReply({first, reply}: RoundRow, t: Translate): string {
+export function describeReply({first, reply, dueOn}: RoundRow, t: Translate): string {
   if (!reply) return t('followUpRound.reply.unsent')
   if (first.findings.length === 0) return t('followUpRound.reply.destroyed')
-  const {state, repliedOn, awaited, answeredCount: count} = reply
-  const text = t(`followUpRound.reply.${state}`, {day: repliedOn ?? '', count, total: count + awaited.length})
-  return repliedOn && repliedOn > first.dueOn ? t('followUpRound.reply.late', {text}) : text
+  const {state, repliedOn, answeredCount: count, askedCount: total} = reply
+  const text = t(`followUpRound.reply.${state}`, {day: repliedOn ?? '', count, total})
+  if (!repliedOn || repliedOn <= first.dueOn) return text
+  return t(repliedOn > dueOn ? 'followUpRound.reply.late' : 'followUpRound.reply.afterFirstDue', {text})
 }
 
 export function buildReplyBadge(row: RoundRow, t: Translate) {

@@ -19,6 +19,16 @@ import {findingVersionNumber, isResponseConfirmed, responseFilesSubject} from '.
 
 const t = translator('th')
 
+/** States a response as the result of a follow-up. */
+export const summariseResponse = (response: Pick<FindingResponseTable, 'stance' | 'reasons' | 'action'>): string =>
+  [
+    t(`auditee.stance.${response.stance}`),
+    response.reasons && `เหตุผล: ${response.reasons}`,
+    response.action && `สิ่งที่จะดำเนินการ: ${response.action}`,
+  ]
+    .filter(Boolean)
+    .join('\n')
+
 /** The latest response to a finding, with the names of the files attached to it or to earlier responses. */
 type ResponseWithFiles = {answer: FindingResponseTable; files: string[]}
 

@@ -1,5 +1,6 @@
 import {type ExpressionBuilder, sql} from 'kysely'
-import {type Ability, type Database, type Reader, visible} from '#core'
+import {type Ability, type Database, type Reader, readInBatches, visible} from '#core'
+import type {Day} from '#thai'
 import type {FindingResponseTable} from '../tables.ts'
 
 /** Builds a subquery for the latest confirmed response to the outer query's finding. */
@@ -51,3 +52,17 @@ export const selectReadableResponseIds = (db: Reader, ability: Ability) =>
         ]),
       ]),
     )
+
+/** Maps each finding to the last response that its agency had confirmed by `day`. */
+export async function loadResponsesAsOf(db: Reader, findingIds: readonly string[], day: Day) {
+  const rows = await readInBatches(findingIds, (some) =>
+    db
+      .selectFrom('findingResponse')
+      .select(['findingId', 'stance', 'reasons', 'action', 'confirmedOn'])
+      .where('findingId', 'in', some)
+      .where('confirmedOn', '<=', day)
+      .$narrowType<{confirmedOn: Day}>()
+      .orderBy('id'),
+  )
+  return new Map(rows.map((row) => [row.findingId, row]))
+}

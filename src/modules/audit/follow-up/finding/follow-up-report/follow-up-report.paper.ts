@@ -48,6 +48,8 @@ export function buildFollowUpReport(
   const rows = all.filter(({closedOn}) => !('from' in of) || closedOn === null || closedOn >= of.from)
   const open = rows.filter(isFindingInFollowUp)
   const late = open.filter((row) => isLate(row, of.day))
+  const undecided = open.filter(({isUndecided}) => isUndecided)
+  const isAgencyLate = late.some(({isUndecided}) => !isUndecided)
   const sum = (column: 'toReturn' | 'returned' | 'recovered') =>
     rows.reduce((total, row) => total + Number(row[column]), 0)
   const money = (label: string, satang: number) => ({label, value: `${formatBaht(satang)} บาท`})
@@ -69,6 +71,7 @@ export function buildFollowUpReport(
             count('ในจำนวนนี้เกินกำหนด', late.length),
             count('ในจำนวนนี้รอยืนยันผล', open.filter(awaitsVerification).length),
             count('ในจำนวนนี้ยืนยันผลแล้ว รอยุติ', open.filter(({verifiedOn}) => verifiedOn).length),
+            ...(undecided.length > 0 ? [count('ในจำนวนนี้อยู่ในรายงานการตรวจสอบที่ยังไม่ได้พิจารณา', undecided.length)] : []),
             count('หน่วยรับตรวจยังไม่ได้ชี้แจง', open.filter(({state}) => state === 'issued').length),
             ...(withdrawn.length > 0 ? [count('ถอนแล้ว ไม่นับรวมข้างต้น', withdrawn.length)] : []),
             ...(sum('toReturn') > 0 ? [money('เงินที่ต้องเรียกคืน', sum('toReturn'))] : []),
@@ -95,7 +98,7 @@ export function buildFollowUpReport(
     optional: {
       หน่วยตรวจสอบ: of.unitName,
       เรื่องหรือช่วงเวลา: describeScope(of),
-      คำขอให้เร่งรัด: late.length > 0 ? 'และโปรดสั่งการหน่วยรับตรวจที่เกินกำหนดให้เร่งดำเนินการต่อไป' : '',
+      คำขอให้เร่งรัด: isAgencyLate ? 'และโปรดสั่งการหน่วยรับตรวจที่เกินกำหนดให้เร่งดำเนินการต่อไป' : '',
     },
   })
   return {unitId: of.unitId, title: `รายงานผลการติดตามข้อตรวจพบ ${describeScope(of)}`, ...body}
@@ -116,6 +119,15 @@ function repaidBlocks(repaid: readonly ReportedFinding[]): DocumentBlock[] {
   ]
 }
 
+function formatTitle(row: ReportedFinding): string {
+  if (row.engagementId === null) return `${row.title} (${formatFindingSource(row)})`
+  return row.isUndecided ? `${row.title} (รายงานการตรวจสอบยังไม่ได้รับการพิจารณา)` : row.title
+}
+
+const formatResultSource = ({lastKind, lastOn}: ReportedFinding) =>
+  lastKind &&
+  `${lastKind === 'response' ? 'คำชี้แจงของหน่วยรับตรวจ' : t(`followUp.kind.${lastKind}`)} เมื่อวันที่ ${short(lastOn)}`
+
 /**
  * Builds a summary table of findings, followed by their long texts, whose lists and tables would not fit in a column.
  */
@@ -124,12 +136,13 @@ function progressBlocks(findings: readonly ReportedFinding[], of: ReportScope): 
   const numberOf = (row: ReportedFinding, at: number) => String('engagement' in of ? row.number : at + 1)
   const rows = findings.map((row, at) => [
     numericCell(numberOf(row, at)),
-    documentCell(row.engagementId === null ? `${row.title} (${formatFindingSource(row)})` : row.title),
+    documentCell(formatTitle(row)),
     documentCell(
       `${short(row.dueOn)}${row.isOrdered ? ' ตามข้อสั่งการผู้ว่าราชการจังหวัด' : ''}${isLate(row, of.day) ? ' (เกินกำหนด)' : ''}`,
     ),
     documentCell(findingProgressBadge(row, t).label),
-    numericCell(row.percent === null ? '-' : String(row.percent)),
+    // An agency's partial figure is out of date once the auditors have verified the correction.
+    numericCell(row.percent === null || (row.percent < 100 && row.verifiedOn) ? '-' : String(row.percent)),
   ])
   return [
     {
@@ -148,11 +161,11 @@ function progressBlocks(findings: readonly ReportedFinding[], of: ReportScope): 
       ...buildLabelledDocumentBlocks('ข้อเสนอแนะ', row.recommendation),
       ...buildLabelledDocumentBlocks('ผลการติดตามล่าสุด', row.lastWords ?? 'ยังไม่มีบันทึก'),
       // State the source of the latest update, so that an agency's own claim is not mistaken for the auditors' result.
+      ...buildLabelledDocumentBlocks('ที่มา', formatResultSource(row)),
       ...buildLabelledDocumentBlocks(
-        'ที่มา',
-        row.lastKind && `${t(`followUp.kind.${row.lastKind}`)} เมื่อวันที่ ${short(row.lastOn)}`,
+        'หนังสือตอบหน่วยงานที่ตรวจพบ',
+        buildExternalReplyBadge(row, undefined, of.day, t)?.label ?? null,
       ),
-      ...buildLabelledDocumentBlocks('หนังสือตอบ', buildExternalReplyBadge(row, undefined, of.day, t)?.label ?? null),
     ]),
   ]
 }

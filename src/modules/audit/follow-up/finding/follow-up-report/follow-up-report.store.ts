@@ -4,6 +4,8 @@ import {readJson} from '#lib'
 import {listSignedCopies} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../../agency.store.ts'
+import {summariseResponse} from '../answer/answer.paper.ts'
+import {loadResponsesAsOf} from '../answer/answer.store.ts'
 import {buildFindingDebtColumns, sumTortPaymentsSql} from '../finding.store.ts'
 import {followUpChangesDueDate, openFindingStates} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
@@ -32,7 +34,9 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
     .selectFrom('finding')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
     .selectAll('finding')
+    .select('engagement.reportDecidedOn')
     .select(selectAgencyColumnsAsOf(day))
     .select([...buildFindingDebtColumns(day), sumTortPaymentsSql(dayBeforePeriod).as('recoveredBefore')])
     .where('finding.issuedOn', 'is not', null)
@@ -54,7 +58,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
   const ids = rows.map(({id}) => id)
   const histories = await loadFollowUpStepsByFinding(db, ids)
   const receiptsByFinding = await loadReceiptsByFinding(db, ids)
-  const latest = await loadLatestResults(db, histories, day)
+  const latest = await loadLatestResults(db, ids, histories, day)
   const ofOthers = rows.flatMap(({id, engagementId}) => (engagementId === null ? id : []))
   const laterReplies = (await listRepliesToExternalAuditor(db, ofOthers)).filter(
     (it) => it.sentOn > day && it.withdrawnReason === null,
@@ -66,7 +70,14 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
     const then = findingSnapshotOnDate(row, steps, receipts, day)
     const backBefore = calculateRepaidAsOf(row, receipts, dayBeforePeriod) + Number(row.recoveredBefore)
     const isCurrent = past.length === steps.length && row.state !== 'closed' && (row.respondedOn ?? day) <= day
-    const openState = row.respondedOn !== null && row.respondedOn <= day ? 'in-progress' : 'issued'
+    const result = latest.get(row.id) ?? {lastWords: null, lastKind: null, lastOn: null}
+    const isDecided = row.reportDecidedOn !== null && row.reportDecidedOn <= day
+    // The governor's decision starts the corrective action, and so does any step after the response.
+    const hasOnlyResponded =
+      result.lastKind === 'response' && !(isDecided && result.lastOn <= (row.reportDecidedOn ?? ''))
+    const respondedState = hasOnlyResponded ? 'responded' : 'in-progress'
+    const openState = row.respondedOn !== null && row.respondedOn <= day ? respondedState : 'issued'
+
     const state: FindingState = then.closedOn ? 'closed' : isCurrent ? row.state : openState
     const progress = past.findLast(({kind, percent}) => kind === 'reopened' || (percent ?? 100) < 100)
     const reply = laterReplies.find(({findingId}) => findingId === row.id)
@@ -74,8 +85,9 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
     return {
       ...row,
       ...then,
-      ...(latest.get(row.id) ?? {lastWords: null, lastKind: null, lastOn: null}),
+      ...result,
       state,
+      isUndecided: row.engagementId !== null && !isDecided,
       percent: past.length === steps.length ? row.percent : then.doneReportedOn ? 100 : (progress?.percent ?? null),
       replyDueOn: reply ? reply.wasDueOn : row.replyDueOn,
       isOrdered: setter?.kind === 'ordered' && setter.newDueOn === then.dueOn,
@@ -86,25 +98,42 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
 
 const kindsWithoutResult: FollowUpKind[] = ['done-confirmed', 'done-returned', 'ordered', 'order-lifted', 'amended']
 
-/** Maps each finding to its latest result as of `day`. A round's letter only asks for one, so it counts if there is none. */
+type LatestResult = {lastWords: string; lastKind: FollowUpKind | 'response'; lastOn: Day}
+
+/**
+ * Maps each finding to its latest result as of `day`, which is a step or the agency's response. A round's letter only
+ * asks for a result, so it counts if there is none.
+ */
 async function loadLatestResults(
   db: Reader,
+  findingIds: readonly string[],
   histories: Awaited<ReturnType<typeof loadFollowUpStepsByFinding>>,
   day: Day,
 ) {
   const letters = await db.selectFrom('followUpLetter').select('followUpIds').execute()
   const ofLetters = new Set(letters.flatMap(({followUpIds}) => readJson(followUpIds ?? '[]')))
-  const ids = [...histories.values()].flatMap((steps) => {
-    const results = steps.filter(({kind, onDay}) => onDay <= day && !kindsWithoutResult.includes(kind))
-    return (results.findLast(({id}) => !ofLetters.has(id)) ?? results.at(-1))?.id ?? []
-  })
-  const rows = await readInBatches(ids, (some) =>
+  const responses = await loadResponsesAsOf(db, findingIds, day)
+  const latest = new Map<string, LatestResult>()
+  const stepIds: string[] = []
+  for (const id of findingIds) {
+    const steps = (histories.get(id) ?? []).filter(
+      ({kind, onDay}) => onDay <= day && !kindsWithoutResult.includes(kind),
+    )
+    const result = steps.findLast((step) => !ofLetters.has(step.id))
+    const response = responses.get(id)
+    const step = result ?? steps.at(-1)
+    if (response && response.confirmedOn > (result?.onDay ?? ''))
+      latest.set(id, {lastWords: summariseResponse(response), lastKind: 'response', lastOn: response.confirmedOn})
+    else if (step) stepIds.push(step.id)
+  }
+  const rows = await readInBatches(stepIds, (some) =>
     db
       .selectFrom('followUp')
       .select(['findingId', 'words as lastWords', 'kind as lastKind', 'onDay as lastOn'])
       .where('id', 'in', some),
   )
-  return new Map(rows.map(({findingId, ...latest}) => [findingId, latest]))
+  for (const {findingId, ...result} of rows) latest.set(findingId, result)
+  return latest
 }
 
 export type WithdrawnFinding = Awaited<ReturnType<typeof listWithdrawnFindings>>[number]
