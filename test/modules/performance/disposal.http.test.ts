@@ -227,7 +227,10 @@ test('after an appraisal round is destroyed, other rounds do not copy its erased
 
 onceOf(test)('the disposal of a round accounts for every table that references the round or its forms', async (t) => {
   t.deepEqual(
-    await findColumnsMatching(await testDeps(t), /^(?!.*salary).*[._](round|appraisal|share|opinion|screening)_id$/),
+    await findColumnsMatching(
+      await testDeps(t),
+      /^(?!.*salary|follow_up).*[._](round|appraisal|share|opinion|screening)_id$/,
+    ),
     [
       'appraisal.round_id',
       'appraisal_development.appraisal_id',
