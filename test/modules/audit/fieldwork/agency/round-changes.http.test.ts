@@ -127,3 +127,21 @@ test('the distribution list links to no draft letter before there can be one', a
   await steps.fieldwork()
   t.is(await countDrafts(), 5)
 })
+
+test('the request to withdraw a finding and the follow-up report state the money that it concerns', async (t) => {
+  const {chief, auditor, governor, findings, submit} = await setUpDistrictRound(t, 'decided')
+  const id = (await findings())[1]?.id
+  await submit(auditor, `/audit/findings/${id}/receipts/new`, () => ({amount: '300', receivedOn: '23/11/2570'}))
+  const edition = await submit(auditor, `/audit/findings/${id}/editions/withdrawal`, () => ({reason: 'พบใบนำส่ง'}))
+  const request = await postAndAssertAccepted(t, chief, `${edition}/proposal`, {
+    route: 'governor',
+    note: '',
+    version: '1',
+  })
+  t.regex(await fetchPageText(chief, request), /ล่าช้า 12 ครั้ง.* 2,000 .* 300 .* 1,700 /)
+  await postAndAssertAccepted(t, governor, `${request}/signature`, approveInput)
+  t.regex(
+    await fetchPageText(chief, '/audit/findings/report?from=2027-10-01&to=2027-11-23'),
+    /ที่ถอนแล้ว ไม่ต้องติดตามต่อ.*เดิมต้องส่งคืน 2,000 บาท ได้คืนแล้ว 300 บาท/,
+  )
+})

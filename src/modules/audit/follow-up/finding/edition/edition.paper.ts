@@ -15,7 +15,7 @@ import {deputyApprovalRoute, governorApprovalRoute} from '../../../approval.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {loadAuditUnitNames} from '../../../planning/auditor/auditor.store.ts'
 import {listOrdersToAgency} from '../../auditee/notice.store.ts'
-import {formatLongDateOrDash} from '../finding.paper.ts'
+import {findingAmountBlocks, formatLongDateOrDash} from '../finding.paper.ts'
 import {buildFindingEventSubject, requireFindingAuthor} from '../finding-authorship.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import {applyFindingEditionOutcome, recordEditionLetterNumber, submitFindingEdition} from './edition.actions.ts'
@@ -96,7 +96,7 @@ export const findingEditionApproval: ApprovalKind = {
     const {say, usedNames} = createSubmittedNameLookup(names)
     const decidedOn = (await engagementById(db, engagementId ?? ''))?.reportDecidedOn ?? null
     const orders = await listOrdersToAgency(db, {engagementId: engagementId ?? '', agencyId})
-    const {title, conditionFound, recommendation} = parseFindingEditionContent(edition).was
+    const {title, conditionFound, ownCondition = null, recommendation} = parseFindingEditionContent(edition).was
     return {
       unitId,
       unitName: (await loadAuditUnitNames(db, [unitId])).get(unitId) ?? '',
@@ -121,7 +121,9 @@ export const findingEditionApproval: ApprovalKind = {
           การแก้ไขหรือถอน: act,
           ข้อความที่แจ้งไว้: [
             ...buildLabelledDocumentBlocks('สภาพที่พบ', conditionFound),
+            ...buildLabelledDocumentBlocks('รายละเอียดที่พบ ณ หน่วยรับตรวจนี้', ownCondition),
             ...buildLabelledDocumentBlocks('ข้อเสนอแนะ', recommendation),
+            ...(edition.kind === 'withdrawal' ? findingAmountBlocks(finding) : []),
           ],
           เหตุผลและรายละเอียด: buildFindingEditionPrintBlocks(edition),
           ผลต่อข้อสั่งการ: orderBlocks(orders, edition),

@@ -171,9 +171,12 @@ function progressBlocks(findings: readonly ReportedFinding[], of: ReportScope): 
 }
 
 function withdrawnBlocks(withdrawn: readonly WithdrawnFinding[]): DocumentBlock[] {
-  const blocks = withdrawn.flatMap(({number, title, agencyName, endedOn, reason}) => [
+  const blocks = withdrawn.flatMap(({number, title, agencyName, endedOn, reason, toReturn, returned}) => [
     textBlock(`ข้อตรวจพบที่ ${number} ${title} (${agencyName}) ถอนเมื่อวันที่ ${short(endedOn)}`),
     ...buildLabelledDocumentBlocks('เหตุผล', reason),
+    ...(toReturn
+      ? [textBlock(`เดิมต้องส่งคืน ${formatBaht(toReturn)} บาท ได้คืนแล้ว ${formatBaht(returned ?? 0)} บาท ไม่นับรวมในยอดข้างต้น`)]
+      : []),
   ])
   return blocks.length === 0 ? [] : [headingBlock('ข้อตรวจพบที่ถอนแล้ว ไม่ต้องติดตามต่อ'), ...blocks]
 }

@@ -148,6 +148,7 @@ export async function listWithdrawnFindings(db: Reader, of: Scope, day: Day) {
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .select(['finding.agencyId', 'finding.number', 'finding.title', 'findingEdition.endedOn', 'findingEdition.reason'])
+    .select(['finding.toReturn', 'finding.returned'])
     .select(selectAgencyColumnsAsOf(day))
     .where('findingEdition.kind', '=', 'withdrawal')
     .where('findingEdition.state', '=', 'issued')
