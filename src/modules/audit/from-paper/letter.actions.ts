@@ -143,14 +143,14 @@ export async function recordProgressLetter(tx: Tx, deps: Deps, id: string, input
 }
 
 /**
- * Records what an agency's letter says about the money that it owes on a finding, which may be closed. The finding's
- * progress stays as it is.
+ * Records what an agency's letter says about a finding without a percentage, so the finding's progress stays as it is.
+ * The finding may be closed, if it involves money.
  * @returns the id of the step
  */
-export async function recordRepaymentLetter(tx: Tx, deps: Deps, id: string, input: ReportLetter) {
+export async function recordStatementLetter(tx: Tx, deps: Deps, id: string, input: ReportLetter) {
   const finding = await lockFindingForFollowUp(tx, id, 'follow-up', input.version)
-  if (!acceptsReceipts(finding)) throw conflict('receipt.problem.nothingDue')
-  const partId = await saveFollowUp(tx, finding, 'repayment-reported', {onDay: input.doneOn, words: input.words}, {})
+  if (!acceptsReceipts(finding)) assertFindingInFollowUp(finding)
+  const partId = await saveFollowUp(tx, finding, 'letter-received', {onDay: input.doneOn, words: input.words}, {})
   await recordSignature(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
   return partId
 }
@@ -196,17 +196,17 @@ export const agencyProgressOnPaperHandler: SignatureHandler = {
   async withdraw(tx, {subjectId, partId}, reason, deps) {
     await lockFindingForFollowUp(tx, subjectId, 'follow-up', null)
     const steps = await listEffectiveFollowUps(tx.db, subjectId)
-    const repayment = steps.find(({id, kind}) => id === partId && kind === 'repayment-reported')
-    if (repayment)
+    const statement = steps.find(({id, kind}) => id === partId && kind === 'letter-received')
+    if (statement)
       return followUpWithdrawal.run(
         tx,
         deps,
-        {id: repayment.id, parentId: subjectId, version: null},
+        {id: statement.id, parentId: subjectId, version: null},
         {reason, dueOn: null},
       )
     const finding = await lockOpenFinding(tx, subjectId)
     const [last, ...earlier] = steps
-      .filter((it) => it.kind !== 'followed-up' && it.kind !== 'repayment-reported' && !isGovernorOrderEntry(it))
+      .filter((it) => it.kind !== 'followed-up' && it.kind !== 'letter-received' && !isGovernorOrderEntry(it))
       .reverse()
     if (last?.id !== partId) throw conflict('auditPaper.problem.notLast')
     const before = earlier.find(({kind}) => ['progress', 'reopened', 'amended'].includes(kind))

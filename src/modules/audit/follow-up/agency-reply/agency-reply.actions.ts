@@ -6,7 +6,7 @@ import {type DatedSignature, loadSignatureHandler, withdrawPaperEntries} from '#
 import {formatBaht} from '#thai'
 import type {Input} from '#web'
 import {type letterFields, recordLetterForFindings} from '../../fieldwork/stage/response-letter.ts'
-import {recordProgressLetter, recordRepaymentLetter} from '../../from-paper/letter.actions.ts'
+import {recordProgressLetter, recordStatementLetter} from '../../from-paper/letter.actions.ts'
 import {lockFindingForFollowUp} from '../finding/follow-up/follow-up.actions.ts'
 import {addReceipt} from '../finding/receipt/receipt.actions.ts'
 import {listFindingReceipts} from '../finding/receipt/receipt.store.ts'
@@ -29,7 +29,7 @@ export async function recordAgencyReply(
     if (!words && !returned) continue
     const report = {...letter, words: words ?? describeReceipt(returned ?? 0), version: (await lock()).version}
     const followUpId = await (percent === null
-      ? recordRepaymentLetter(tx, deps, id, report)
+      ? recordStatementLetter(tx, deps, id, report)
       : recordProgressLetter(tx, deps, id, {...report, percent}))
     if (!returned || findRepeatedReceipt(row, await listFindingReceipts(tx.db, id))) continue
     await addReceipt(tx, {

@@ -131,7 +131,7 @@ function buildSections({finding, round, agencyName, findings, replies, hasBarred
 async function checkRow(deps: Deps, row: ReplyRow, finding: ReplyForm['findings'][number], doneOn: Day | undefined) {
   const {key, stance, percent, returned, receiptOn, reference = null} = row
   const {db, clock} = deps
-  const problems: Problem[] = validateReplyRow(row, finding)
+  const problems: Problem[] = validateReplyRow(row)
   if (doneOn && (stance || typeof percent === 'number')) {
     const day = await findEarliestLetterDate(db, finding)
     if (doneOn < day)

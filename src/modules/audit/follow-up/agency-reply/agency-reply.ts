@@ -7,7 +7,7 @@ import {optionalLetterRowFields, validateLetterRows} from '../../fieldwork/stage
 import {repeatFieldsPerRecord} from '../../fieldwork/stage/stage-form.ts'
 import {calculateFindingBalance, type FindingRepayment} from '../finding/balance.ts'
 import {findingPath} from '../finding/finding.ts'
-import {awaitsCorrectiveAction, isFindingInFollowUp} from '../finding/follow-up/follow-up.ts'
+import {isFindingInFollowUp} from '../finding/follow-up/follow-up.ts'
 import {acceptsReceipts} from '../finding/receipt/receipt.ts'
 import type {FindingReceiptTable, FindingTable} from '../finding/tables.ts'
 
@@ -35,11 +35,7 @@ const responseFields = {
   owner,
   actionDueOn,
 }
-const percent = field.integer(0, 100, {
-  label: 'auditee.progressForm.percent',
-  optional: true,
-  neededWhen: 'agencyReply.needed.percent',
-})
+const percent = field.integer(0, 100, {label: 'auditee.progressForm.percent', optional: true})
 const words = field.prose(8000, {label: 'auditee.progressForm.words', optional: true, rows: 3})
 const receiptFields = {
   returned: field.money({}, {label: 'receipt.field.amount', optional: true}),
@@ -86,18 +82,18 @@ export const toResponseRow = ({key, stance, reasons, action, owner, actionDueOn}
     : []
 
 /** Checks that a row is complete. An undefined value has failed its own validation, or is not asked for. */
-export function validateReplyRow(row: ReplyRow, finding: ReplyFinding): Problem[] {
+export function validateReplyRow(row: ReplyRow): Problem[] {
   const {key, stance, percent, words, returned, receiptOn, reference} = row
   const requireIf = (isMissing: unknown, name: string, message = 'form.required') =>
     isMissing ? [buildFieldError(rowField(name, key), message)] : []
   const needsStance = [row.reasons, row.action, row.owner, row.actionDueOn, percent, words].some(
     (value) => (value ?? null) !== null,
   )
-  const isAboutMoneyOnly = returned || (owesMoney(finding) && !awaitsCorrectiveAction(finding))
+
   return [
     ...requireIf(stance === null && needsStance, 'stance', 'auditPaper.problem.answerFirst'),
     ...validateLetterRows(toResponseRow(row)),
-    ...requireIf(percent === null && words && !isAboutMoneyOnly, 'percent'),
+
     ...requireIf(words === null && typeof percent === 'number', 'words'),
     ...requireIf(returned === null && (receiptOn || reference), 'returned'),
   ]

@@ -119,7 +119,7 @@ export const agencyProgressPercent = ({
 const kindsWithText = new Set<FollowUpKind>([
   'ordered',
   'progress',
-  'repayment-reported',
+  'letter-received',
   'done-returned',
   'extension-asked',
   'extension-granted',

@@ -153,7 +153,7 @@ export type FindingResponseTable = {
 export type FollowUpKind =
   | 'progress'
   | 'progress-withdrawn'
-  | 'repayment-reported'
+  | 'letter-received'
   | 'step-withdrawn'
   | 'done-confirmed'
   | 'done-returned'

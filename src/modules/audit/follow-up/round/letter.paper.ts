@@ -48,23 +48,25 @@ async function buildReplyRow(db: Reader, finding: RoundFinding, number: number, 
   const steps = all.filter(({onDay}) => onDay <= day)
   const order = steps.findLast(isGovernorOrderEntry)?.words
   const progress = steps.findLast(({kind}) => kind === 'progress')
-  const repayment = steps
-    .slice(progress ? steps.indexOf(progress) : 0)
-    .findLast(({kind}) => kind === 'repayment-reported')
+  const statement = steps.slice(progress ? steps.indexOf(progress) : 0).findLast(({kind}) => kind === 'letter-received')
   const response = (await loadResponsesAsOf(db, [finding.id], day)).get(finding.id)
   const setback = steps
     .slice(progress ? steps.indexOf(progress) : 0)
     .findLast(({kind}) => kind === 'not-verified' || kind === 'reopened')
   const outstanding = calculateOutstandingOn(finding, day)
-  const percent = typeof progress?.percent === 'number' ? ` ร้อยละ ${progress.percent}` : ''
+
   const lines = (...texts: (string | false | null | undefined)[]) => texts.filter(Boolean).join('\n')
   const isUnanswered = finding.state === 'issued' || (respondedOn ?? '') > day
-  const reports = lines(
-    progress
-      ? lines(short(progress.onDay) + percent, shorten(progress.words))
-      : response && lines(short(response.confirmedOn), shorten(summariseResponse(response))),
-    repayment && lines(short(repayment.onDay), shorten(repayment.words)),
-  )
+  const reports = [
+    ...(response && response.confirmedOn > (progress?.onDay ?? '')
+      ? [{onDay: response.confirmedOn, percent: null, words: summariseResponse(response)}]
+      : []),
+    ...[progress, statement].filter((each) => each !== undefined),
+  ]
+    .toSorted((one, other) => one.onDay.localeCompare(other.onDay))
+    .map(({onDay, percent, words}) =>
+      lines(short(onDay) + (percent === null ? '' : ` ร้อยละ ${percent}`), shorten(words)),
+    )
   return {
     number,
     title,
@@ -78,8 +80,8 @@ async function buildReplyRow(db: Reader, finding: RoundFinding, number: number, 
     ),
     outstanding: outstanding ? formatBaht(outstanding) : '-',
     progress: lines(
-      reports,
-      isUnanswered ? 'ยังไม่ได้ชี้แจง โปรดระบุด้วยว่าเห็นด้วยหรือไม่' : !reports && 'ยังไม่ได้รายงาน',
+      ...reports,
+      isUnanswered ? 'ยังไม่ได้ชี้แจง โปรดระบุด้วยว่าเห็นด้วยหรือไม่' : reports.length === 0 && 'ยังไม่ได้รายงาน',
       setback &&
         `${short(setback.onDay)} ${translator('th')(`followUp.kind.${setback.kind}`)}: ${shorten(setback.words)}`,
     ),

@@ -17,7 +17,7 @@ import {findKeptReplyTable, type ReplyTable} from './reply-table.store.ts'
 import {type FollowUpLetterTable, type FollowUpRoundTable, findEndingReport} from './round.ts'
 
 /** The follow-up steps by which an agency reports on a finding. */
-const agencyReportKinds: readonly FollowUpKind[] = ['progress', 'done-confirmed', 'repayment-reported']
+const agencyReportKinds: readonly FollowUpKind[] = ['progress', 'done-confirmed', 'letter-received']
 
 const selectFindings = (db: Reader) =>
   db

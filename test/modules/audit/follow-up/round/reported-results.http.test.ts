@@ -34,7 +34,7 @@ test('a reply that only disagrees is the latest result, and the next round’s l
   t.notRegex(await fetchPageText(chief, reportPath('2027-02-02')), /ล้างบัญชีแล้ว/)
 
   await send(replyPath(id), {...replyLetter, doneOn: '5/4/2570', ...replyRow(id, {percent: '40', words: 'กำลังทบทวน'})})
-  t.regex(await fetchPageText(chief, reportPath('2027-04-05')), /อยู่ระหว่างแก้ไข.*ผลการติดตามล่าสุด กำลังทบทวน/)
+  t.regex(await fetchPageText(chief, reportPath('2027-04-05')), /รอผลการแก้ไข.*ผลการติดตามล่าสุด กำลังทบทวน/)
   t.regex(await fetchPageText(chief, reportPath('2027-03-31')), /2570 หน่วยรับตรวจชี้แจงแล้ว/)
 })
 
@@ -86,4 +86,47 @@ test('a period’s report marks the findings of an undecided audit report, and a
   t.deepEqual(marks(await readOverdueReport()), [true, true, false])
   await steps.decided()
   t.deepEqual(marks(await readOverdueReport()), [false, false, true])
+})
+
+test('a reply needs no percentage, and no page says that a disputed finding is being corrected', async (t) => {
+  const {
+    id: unit,
+    staff,
+    chief,
+    auditor,
+    register,
+    send,
+    startAndSend,
+    replies,
+    finding,
+    on,
+  } = await setUpFollowUpRound(t)
+  const head = await staff('unit-head', 'คลังจังหวัด', {unitId: unit('สำนักงานคลังจังหวัดมุกดาหาร')})
+  const id = await register('คลัง', 'บัญชีพัก')
+  await send(replyPath(id), {...replyLetter, ...replyRow(id, {stance: 'disagree', reasons: 'ล้างบัญชีแล้ว'})})
+  await send(`/audit/findings/${id}/follow-ups`, {words: 'โทรสอบถามแล้ว ยังไม่ดำเนินการ'})
+  for (const [reader, path] of [
+    [chief, reportPath('2027-01-15')],
+    [head, `/audits/findings/${id}`],
+  ] as const)
+    t.regex(await fetchPageText(reader, path), /รอผลการแก้ไข/)
+
+  on('2027-01-20')
+  const round = await startAndSend()
+  await send(replyPath(id), {...replyLetter, doneOn: '20/1/2570', ...replyRow(id, {words: 'ยังคงไม่เห็นด้วย'})})
+  t.deepEqual([await replies(round), (await finding(id)).percent], [['ตอบเมื่อ 20 ม.ค. 2570'], null])
+  t.regex(await fetchPageText(chief, reportPath('2027-01-20')), /ผลการติดตามล่าสุด ยังคงไม่เห็นด้วย/)
+  await send((await readPageJson(auditor, replyPath(id))).sections.at(-1).links[0].href, {reason: 'ผิดเรื่อง'})
+  t.deepEqual(await replies(round), ['ยังไม่ตอบ'])
+})
+
+test('a letter quotes a response that came after the last progress report', async (t) => {
+  const {id: unit, staff, auditor, register, send, startAndSend, on} = await setUpFollowUpRound(t)
+  const head = await staff('unit-head', 'คลังจังหวัด', {unitId: unit('สำนักงานคลังจังหวัดมุกดาหาร')})
+  const id = await register('คลัง', 'บัญชีพัก')
+  await send(replyPath(id), {...replyLetter, ...replyRow(id, {stance: 'agree', percent: '20', words: 'เริ่มแล้ว'})})
+  on('2027-01-20')
+  await send(`/audits/findings/${id}/response`, {stance: 'disagree', reasons: 'จะไม่ดำเนินการต่อ'}, head)
+  const {rows} = await readPageJson(auditor, await startAndSend())
+  t.regex(await fetchPageText(auditor, rows[0].letters[0].href), /เริ่มแล้ว 20 ม.ค. 2570 ไม่เห็นด้วย เหตุผล: จะไม่ดำเนินการต่อ/)
 })

@@ -108,7 +108,7 @@ export const agencyFindingSubject = 'AgencyFinding'
  */
 export const followUpWithdrawalPermissions: Partial<Record<FollowUpKind, 'follow-up' | 'verify' | 'extend'>> = {
   'followed-up': 'follow-up',
-  'repayment-reported': 'follow-up',
+  'letter-received': 'follow-up',
   verified: 'verify',
   'not-verified': 'verify',
   'extension-granted': 'extend',
