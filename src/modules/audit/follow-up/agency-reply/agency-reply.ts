@@ -86,7 +86,7 @@ export function validateReplyRow(row: ReplyRow): Problem[] {
   const {key, stance, percent, words, returned, receiptOn, reference} = row
   const requireIf = (isMissing: unknown, name: string, message = 'form.required') =>
     isMissing ? [buildFieldError(rowField(name, key), message)] : []
-  const needsStance = [row.reasons, row.action, row.owner, row.actionDueOn, percent, words].some(
+  const needsStance = [row.reasons, row.action, row.owner, row.actionDueOn, percent].some(
     (value) => (value ?? null) !== null,
   )
 

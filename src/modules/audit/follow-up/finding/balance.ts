@@ -48,12 +48,13 @@ export const describeDebtStatus = (
 
 /**
  * Formats a finding's recorded amounts in display order. The outstanding amount is omitted while it would only repeat
- * the amount to return.
+ * the amount to return, and once the finding is withdrawn.
  */
 export function formatFindingAmounts(row: FindingTable & FindingRepayment & Pick<FindingDebt, 'reason'>, t: Translate) {
   const {damage, wronglyPaid, toReturn, closedOn} = row
   const {returned, outstanding} = calculateFindingBalance(row)
-  const parts = {damage, wronglyPaid, toReturn, returned, outstanding: returned || closedOn ? outstanding : null}
+  const isOwed = row.state !== 'withdrawn' && (returned || closedOn)
+  const parts = {damage, wronglyPaid, toReturn, returned, outstanding: isOwed ? outstanding : null}
   return Object.entries(parts).flatMap(([part, amount]) => {
     const note = part === 'outstanding' && amount && closedOn ? describeDebtStatus(row, t) : null
     return amount === null ? [] : {part, label: t(`finding.field.${part}`), amount: formatBaht(amount), note}

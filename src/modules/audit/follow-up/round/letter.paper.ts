@@ -13,6 +13,7 @@ import {omitSharedComment} from '../../fieldwork/report/order.ts'
 import {loadAuditLetterSigning} from '../../letter-signing.ts'
 import {summariseResponse} from '../finding/answer/answer.paper.ts'
 import {loadResponsesAsOf} from '../finding/answer/answer.store.ts'
+import {isResponseAfter} from '../finding/answer/answer.ts'
 import {listEffectiveFollowUps} from '../finding/follow-up/follow-up.store.ts'
 import {isGovernorOrderEntry} from '../finding/follow-up/follow-up.ts'
 import {formatFindingSource} from '../finding/others/others.paper.ts'
@@ -58,12 +59,12 @@ async function buildReplyRow(db: Reader, finding: RoundFinding, number: number, 
   const lines = (...texts: (string | false | null | undefined)[]) => texts.filter(Boolean).join('\n')
   const isUnanswered = finding.state === 'issued' || (respondedOn ?? '') > day
   const reports = [
-    ...(response && response.confirmedOn > (progress?.onDay ?? '')
-      ? [{onDay: response.confirmedOn, percent: null, words: summariseResponse(response)}]
+    ...(response && isResponseAfter(response, progress)
+      ? [{id: response.id, onDay: response.confirmedOn, percent: null, words: summariseResponse(response)}]
       : []),
     ...[progress, statement].filter((each) => each !== undefined),
   ]
-    .toSorted((one, other) => one.onDay.localeCompare(other.onDay))
+    .toSorted((one, other) => one.onDay.localeCompare(other.onDay) || one.id.localeCompare(other.id))
     .map(({onDay, percent, words}) =>
       lines(short(onDay) + (percent === null ? '' : ` ร้อยละ ${percent}`), shorten(words)),
     )

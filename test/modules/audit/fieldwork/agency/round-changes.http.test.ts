@@ -139,7 +139,10 @@ test('the request to withdraw a finding and the follow-up report state the money
     version: '1',
   })
   t.regex(await fetchPageText(chief, request), /ล่าช้า 12 ครั้ง.* 2,000 .* 300 .* 1,700 /)
+  const showsDebt = async () => (await fetchPageText(chief, `/audit/findings/${id}`)).includes('1,700')
+  t.true(await showsDebt())
   await postAndAssertAccepted(t, governor, `${request}/signature`, approveInput)
+  t.false(await showsDebt())
   t.regex(
     await fetchPageText(chief, '/audit/findings/report?from=2027-10-01&to=2027-11-23'),
     /ที่ถอนแล้ว ไม่ต้องติดตามต่อ.*เดิมต้องส่งคืน 2,000 บาท ได้คืนแล้ว 300 บาท/,

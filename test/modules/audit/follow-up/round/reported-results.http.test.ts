@@ -120,13 +120,24 @@ test('a reply needs no percentage, and no page says that a disputed finding is b
   t.deepEqual(await replies(round), ['ยังไม่ตอบ'])
 })
 
-test('a letter quotes a response that came after the last progress report', async (t) => {
-  const {id: unit, staff, auditor, register, send, startAndSend, on} = await setUpFollowUpRound(t)
+test('a letter and the report quote a response that came after the last progress report, even on its day', async (t) => {
+  const {id: unit, staff, chief, auditor, register, send, startAndSend} = await setUpFollowUpRound(t)
   const head = await staff('unit-head', 'คลังจังหวัด', {unitId: unit('สำนักงานคลังจังหวัดมุกดาหาร')})
   const id = await register('คลัง', 'บัญชีพัก')
   await send(replyPath(id), {...replyLetter, ...replyRow(id, {stance: 'agree', percent: '20', words: 'เริ่มแล้ว'})})
-  on('2027-01-20')
   await send(`/audits/findings/${id}/response`, {stance: 'disagree', reasons: 'จะไม่ดำเนินการต่อ'}, head)
   const {rows} = await readPageJson(auditor, await startAndSend())
-  t.regex(await fetchPageText(auditor, rows[0].letters[0].href), /เริ่มแล้ว 20 ม.ค. 2570 ไม่เห็นด้วย เหตุผล: จะไม่ดำเนินการต่อ/)
+  t.regex(await fetchPageText(auditor, rows[0].letters[0].href), /เริ่มแล้ว 15 ม.ค. 2570 ไม่เห็นด้วย เหตุผล: จะไม่ดำเนินการต่อ/)
+  t.regex(await fetchPageText(chief, reportPath('2027-01-15')), /ผลการติดตามล่าสุด ไม่เห็นด้วย/)
+})
+
+test('a reply that takes no position answers the letter, and the next letter asks for the position again', async (t) => {
+  const {auditor, register, send, startAndSend, replies, on} = await setUpFollowUpRound(t)
+  const id = await register('คลัง', 'บัญชีพัก')
+  const round = await startAndSend()
+  await send(replyPath(id), {...replyLetter, ...replyRow(id, {words: 'อยู่ระหว่างหารือกรม'})})
+  t.deepEqual(await replies(round), ['ตอบเมื่อ 15 ม.ค. 2570'])
+  on('2027-04-05')
+  const {rows} = await readPageJson(auditor, await startAndSend({letter: 'มห 301'}))
+  t.regex(await fetchPageText(auditor, rows[0].letters[0].href), /อยู่ระหว่างหารือกรม ยังไม่ได้ชี้แจง/)
 })

@@ -58,7 +58,7 @@ export async function loadResponsesAsOf(db: Reader, findingIds: readonly string[
   const rows = await readInBatches(findingIds, (some) =>
     db
       .selectFrom('findingResponse')
-      .select(['findingId', 'stance', 'reasons', 'action', 'confirmedOn'])
+      .select(['id', 'findingId', 'stance', 'reasons', 'action', 'confirmedOn'])
       .where('findingId', 'in', some)
       .where('confirmedOn', '<=', day)
       .$narrowType<{confirmedOn: Day}>()

@@ -14,6 +14,12 @@ export const findingVersionNumber = ({edition}: {edition: number | null}): numbe
 export const isResponseConfirmed = ({confirmedOn}: Pick<FindingResponseTable, 'confirmedOn'>): boolean =>
   confirmedOn !== null
 
+/** Whether a response came after a follow-up step. On the same date, the order of entry decides. */
+export const isResponseAfter = (
+  {id, confirmedOn}: {id: string; confirmedOn: string},
+  step?: {id: string; onDay: string},
+): boolean => !step || (confirmedOn === step.onDay ? id > step.id : confirmedOn > step.onDay)
+
 /**
  * Summarises the agency's latest confirmed response to an audit finding. `stance` is whether the agency agrees, and
  * `repliedOn` is when the auditors replied. `proposed` is the ID of a pending amendment or withdrawal of the finding,

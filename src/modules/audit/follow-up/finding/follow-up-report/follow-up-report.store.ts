@@ -6,6 +6,7 @@ import {addDays, type Day} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../../agency.store.ts'
 import {summariseResponse} from '../answer/answer.paper.ts'
 import {loadResponsesAsOf} from '../answer/answer.store.ts'
+import {isResponseAfter} from '../answer/answer.ts'
 import {buildFindingDebtColumns, sumTortPaymentsSql} from '../finding.store.ts'
 import {followUpChangesDueDate, openFindingStates} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
@@ -122,7 +123,7 @@ async function loadLatestResults(
     const result = steps.findLast((step) => !ofLetters.has(step.id))
     const response = responses.get(id)
     const step = result ?? steps.at(-1)
-    if (response && response.confirmedOn > (result?.onDay ?? ''))
+    if (response && isResponseAfter(response, result))
       latest.set(id, {lastWords: summariseResponse(response), lastKind: 'response', lastOn: response.confirmedOn})
     else if (step) stepIds.push(step.id)
   }
