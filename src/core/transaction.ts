@@ -355,8 +355,14 @@ function writtenTable(node: RootOperationNode): string | null {
   if (InsertQueryNode.is(node)) return node.into ? getTableName(node.into) : 'insert'
   if (UpdateQueryNode.is(node)) return node.table ? getTableName(node.table) : 'update'
   if (DeleteQueryNode.is(node)) return getTableName(node.from.froms[0])
-  if (RawNode.is(node)) return /^\s*(select|with)\b/i.test(node.sqlFragments[0] ?? '') ? null : 'raw statement'
+  if (RawNode.is(node)) return isReadStatement(node) ? null : 'raw statement'
   return null
+}
+
+/** A raw statement may begin with a fragment that is itself raw, as a union of selects does. */
+function isReadStatement({sqlFragments: [start = ''], parameters: [first]}: RawNode): boolean {
+  if (start.trim() === '' && first && RawNode.is(first)) return isReadStatement(first)
+  return /^\s*(select|with)\b/i.test(start)
 }
 
 const getTableName = (node: OperationNode | undefined): string =>

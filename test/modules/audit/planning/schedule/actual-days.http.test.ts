@@ -100,6 +100,7 @@ test('the chief auditor corrects old figures in one form, with a reason, and sin
   t.is((await first.post({[it.chiefDays]: '4', reason: 'หน้าเก่า'})).status, 409)
   const second = await open(chief, team)
   t.like(second.shown, {[it.chiefDays]: '3', [it.auditorDays]: '8'})
+  t.is((await second.post({reason: 'ไม่ได้แก้'})).status, 303, 'unchanged figures are accepted')
   const corrected = {[it.chiefDays]: '0', [it.auditorDays]: '4.5'}
   t.deepEqual(wrongFields(await second.post(corrected)), ['reason'])
   t.is((await second.post({...corrected, reason: 'นับวันผิด'})).status, 303)
