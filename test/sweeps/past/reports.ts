@@ -313,7 +313,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /personnel/(correction-requests|officials/duplicates|officials/probations/unstarted|salary-rounds/amendments)
     /personnel/liaison(/keying|/keying/differences)? /resolutions/tasks(/export.xlsx)?`),
   'An index of records of all years, each under the name by which it is found today.': anyOf(`
-    /audit/(charter|long-term-plans|matrix-library|plans|procedures) /audit/quality/(assessments|assessors)
+    /audit/(charter|findings/rounds|long-term-plans|matrix-library|plans|procedures) /audit/quality/(assessments|assessors)
     /compliance/(rules|rules/to-read|rule-changes(/export.xlsx|/rules.zip)?) /decisions/signed
     /damrongtham/((matters|outside)(/export.xlsx)?|permissions/manuals) /duties/ethics/breaches(/export.xlsx)?
     /duties/privacy/(activities|activities/print|breaches|disposals|holds|requests|retention)

@@ -4,6 +4,7 @@ import {cached, type Reader, readInBatches, rowById} from '#core'
 import {orNotFound, pluckIds, readJson} from '#lib'
 import {addDays, type Day} from '#thai'
 import {agenciesById} from '../../agencies.ts'
+import {loadAgencyNamesAsOf} from '../../agency.store.ts'
 import {followMergers} from '../../fieldwork/report/agency-letter.ts'
 import {isClosedWithOutstandingDebt} from '../finding/balance.ts'
 import {sumTortPaymentsSql} from '../finding/finding.store.ts'
@@ -205,7 +206,7 @@ export async function findRoundLetter(db: Reader, id: string, today: Day) {
 }
 
 /**
- * Lists the rows of a unit's rounds that were under way in a period, with the replies as of
+ * Lists the rows of a unit's rounds that were under way in a period, with the replies and the agencies' names as of
  * the period's end.
  */
 export async function listRoundRowsOfPeriod(db: Reader, unitId: string, from: Day, to: Day): Promise<RoundRow[]> {
@@ -214,5 +215,11 @@ export async function listRoundRowsOfPeriod(db: Reader, unitId: string, from: Da
     (it) => it.unitId === unitId && it.letters.some(isSent) && (it.endedOn ?? to) >= from,
   )
   const loaded = await Array.fromAsync(rounds.toReversed(), (round) => loadRoundProgress(db, round, to))
-  return loaded.flatMap(({rows}) => rows.filter(({first}) => isSent(first)))
+  const sent = loaded.flatMap(({rows}) => rows.filter(({first}) => isSent(first)))
+  const names = await loadAgencyNamesAsOf(
+    db,
+    sent.map(({first}) => first.agencyId),
+    to,
+  )
+  return sent.map((row) => ({...row, first: {...row.first, agencyName: names.get(row.first.agencyId) ?? ''}}))
 }
