@@ -180,7 +180,9 @@ export function annualReportPage(read: AnnualReportPageData, figures: AnnualAudi
       .map((part) => ({
         id: part,
         label: t(`annualReport.part.${part}`),
-        text: part === 'mainFindings' && areMainFindingsWithheld(ability, row) ? t('print.withheld') : row[part],
+        ...foldLongText(
+          part === 'mainFindings' && areMainFindingsWithheld(ability, row) ? t('print.withheld') : row[part],
+        ),
       })),
     figures,
     edit: draft && can(ability, 'draft', 'AnnualAuditReport', row) ? `${path}/edit` : null,
@@ -190,4 +192,10 @@ export function annualReportPage(read: AnnualReportPageData, figures: AnnualAudi
     discard: isFirstDraft(row) && can(ability, 'draft', 'AnnualAuditReport', row) ? `${path}/removal` : null,
     print: `${path}/print`,
   }
+}
+
+/** Splits a text of more than three lines after its first line, so that the page can fold the rest. */
+function foldLongText(text: string | null) {
+  const [opening = '', ...rest] = (text ?? '').split('\n')
+  return {text, opening, rest: rest.length > 2 ? rest.join('\n') : null}
 }
