@@ -87,7 +87,7 @@ test.serial(
     await link(chief, 'รวบรวมขอบเขตงานตรวจสอบทั้งหมด').click()
     await chief.getByText('ยังไม่มีรายการ').waitFor()
     await confirm(chief, 'คัดลอกจากปี 2570')
-    await chief.getByText('คัดลอกแล้ว 12 เรื่อง').waitFor()
+    await chief.getByText('คัดลอกแล้ว 17 เรื่อง').waitFor()
 
     const auditor = await as('auditor')
     await auditor.goto('/audit/universe?year=2571')
@@ -106,7 +106,7 @@ test.serial(
     await score(auditor, dam, '3')
 
     await chief.goto('/audit/risk?year=2571')
-    t.is(await link(chief, 'สรุปผลการประเมิน').count(), 0, 'eleven have no score')
+    t.is(await link(chief, 'สรุปผลการประเมิน').count(), 0, 'sixteen have no score')
     await link(chief, 'ใช้คะแนนครั้งก่อนต่อ').click()
     await textboxByLabel(chief, 'เหตุผล').fill('งานและผู้รับผิดชอบไม่เปลี่ยน')
     await button(chief, 'ใช้คะแนนครั้งก่อนต่อ').click()

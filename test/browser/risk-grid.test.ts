@@ -22,7 +22,7 @@ const typedIn = async (page: Page, at: number) => {
 }
 
 test.serial(
-  'two auditors score 13 auditable areas concurrently, with one keystroke per score and no clicks',
+  'two auditors score 18 auditable areas concurrently, with one keystroke per score and no clicks',
   async (t) => {
     const {as, deps} = house()
     const unitId = await unit()
@@ -34,18 +34,18 @@ test.serial(
       await page.goto(grid)
       await page.locator('.scoring-score:focus').waitFor()
       await page.keyboard.type(keys)
-      await saved(page, 13)
+      await saved(page, 18)
       return keys.length
     }
-    const counted = await Promise.all([score(chief, '32123'.repeat(13)), score(auditor, `${'32123'.repeat(12)}32323`)])
-    t.deepEqual(counted, [65, 65])
+    const counted = await Promise.all([score(chief, '32123'.repeat(18)), score(auditor, `${'32123'.repeat(17)}32323`)])
+    t.deepEqual(counted, [90, 90])
     const rows = await deps.db
       .selectFrom('auditable')
       .select(['assessors', 'risk'])
       .where('fiscalYear', '=', 2571)
       .orderBy('risk')
       .execute()
-    t.deepEqual(rows, [...Array(12).fill({assessors: 2, risk: 225}), {assessors: 2, risk: 240}])
+    t.deepEqual(rows, [...Array(17).fill({assessors: 2, risk: 225}), {assessors: 2, risk: 240}])
     await chief.getByRole('link', {name: 'สรุปผลการประเมิน'}).waitFor()
     await chief.keyboard.press('Enter')
     await chief.getByText('บันทึกคะแนนแล้ว').waitFor()
