@@ -119,7 +119,10 @@ function isFurtherRecord(row: Row, cells: readonly Cell[], {matched}: Table, lay
   )
 }
 
-/** Creates a function that empties a row's sign (`isSign`), unless the table has only signs and amounts. */
+/**
+ * Creates a function that empties the cell with a row's debit or credit mark (the column with `isSign`). The mark stays
+ * if the table has no columns besides marks and amounts.
+ */
 function createSignRemover({matched}: Table, {read, money}: TableRowLayout): (row: Row) => Row {
   const {column, at = 0} = matched.find((each) => each.column?.isSign) ?? {}
   const signs = column && read.length > money.length + 1 ? getColumnAllowedValues(column) : null

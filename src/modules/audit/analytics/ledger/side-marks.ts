@@ -64,7 +64,7 @@ export const sideMarkColumn: Column<'side'> = {
  */
 export type SideMarks = {hasSignedCredits: boolean; direction: 1 | -1; fillsSides: boolean}
 
-/** Creates a reader that notes each row's side, and works out from all rows what the marks mean. */
+/** Creates a reader that notes whether each row is a debit or a credit, and infers from all rows what the marks mean. */
 export function createSideMarkReader(kind: LedgerKind) {
   const fillsSides = kind === 'vouchers'
   const sums = {debit: 0, credit: 0}

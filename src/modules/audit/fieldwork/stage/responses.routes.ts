@@ -165,8 +165,8 @@ function letterRoutes(router: Routes, deps: Deps): void {
       const {engagement, file} = await loadEngagementWithDetails(ctx, deps)
       if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', engagement)) throw forbidden()
       const agencies = await listUnansweredByAgency(deps.db, file)
-      const asked = ctx.state.body.agency ?? parseQueryParams(ctx).agency
-      const agency = asked ? agencies.find(({agencyId}) => agencyId === asked) : agencies[0]
+      const requestedAgencyId = ctx.state.body.agency ?? parseQueryParams(ctx).agency
+      const agency = requestedAgencyId ? agencies.find(({agencyId}) => agencyId === requestedAgencyId) : agencies[0]
       const findings = agency?.findings ?? []
       return {
         engagement,

@@ -6,7 +6,10 @@ import {wipeDataAttachedToRecords} from '#services/disposal'
 import {listDocumentEditions} from '#services/documents'
 import {type FollowUpLetterTable, followUpLetterKind} from './round.ts'
 
-/** Destroys the archived copies and scans of the letters that quote this engagement, and no other that is still kept. */
+/**
+ * Destroys the archived copies and scans of the letters that quote this engagement, unless they also quote an engagement
+ * that is not destroyed.
+ */
 export async function wipeFollowUpLetters(tx: Tx, engagementId: string): Promise<void> {
   const {db} = tx
   await db
@@ -21,14 +24,14 @@ export async function wipeFollowUpLetters(tx: Tx, engagementId: string): Promise
   const ids: string[] = []
   for (const [id, own] of Map.groupBy(rows, ({subjectId}) => subjectId)) {
     const quoted = own.flatMap(({model}) => readJson<{table: {engagementIds: string[]}}>(model).table.engagementIds)
-    const kept = await db
+    const remainingEngagements = await db
       .selectFrom('engagement')
       .select('id')
       .where('id', 'in', quoted)
       .where('id', '<>', engagementId)
       .where('destroyedOn', 'is', null)
       .execute()
-    if (kept.length === 0) ids.push(id)
+    if (remainingEngagements.length === 0) ids.push(id)
   }
   await wipeDataAttachedToRecords(tx, {FollowUpLetter: ids})
 }

@@ -12,7 +12,7 @@ import {listEffectiveFollowUps} from '../finding/follow-up/follow-up.store.ts'
 import {followUpWithdrawal} from '../finding/follow-up/follow-up.withdrawal.actions.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import {followUpLetter} from './letter.paper.ts'
-import {findKeptReplyTable} from './reply-table.store.ts'
+import {findPrintedReplyTable} from './reply-table.store.ts'
 import {assertRoundOpen, lockOpenRound, removeUnsentLetters} from './round.actions.ts'
 import {
   findRoundLetter,
@@ -78,7 +78,7 @@ export async function sendFollowUpLetters(
     pluckIds(listFindingsKnownOn(then.unsent.find(({id}) => id === letter.id) ?? letter, sentOn))
   for (const {number, signed, ...letter} of numbered) {
     const {id, agencyId, dueOn} = letter
-    const findingIds = (await findKeptReplyTable(tx.db, id, sentOn))?.findingIds ?? listFindingIdsOnDate(letter)
+    const findingIds = (await findPrintedReplyTable(tx.db, id, sentOn))?.findingIds ?? listFindingIdsOnDate(letter)
     const step = {onDay: sentOn, words: describeFollowUp(round, letter, number)}
     const followUpIds: string[] = []
     for (const row of (await listOpenOrOwingFindings(tx.db, unitId)).filter((each) => findingIds.includes(each.id)))

@@ -18,7 +18,7 @@ import {listEffectiveFollowUps} from '../finding/follow-up/follow-up.store.ts'
 import {isGovernorOrderEntry} from '../finding/follow-up/follow-up.ts'
 import {formatFindingSource} from '../finding/others/others.paper.ts'
 import {calculateOutstandingOn, isCorrectedOn} from './reply-status.ts'
-import {findKeptReplyTable, type ReplyTable} from './reply-table.store.ts'
+import {findPrintedReplyTable, type ReplyTable} from './reply-table.store.ts'
 import {findRoundLetter, type RoundFinding, type RoundLetter, readLetterFindingIds} from './round.store.ts'
 import {followUpLetterKind, followUpLetterPath, followUpRoundPath, followUpRounds, roundSendingPath} from './round.ts'
 
@@ -113,8 +113,8 @@ export const followUpLetter: DocumentTemplate = {
     const day = sentOn ?? deps.clock.today()
     const names = await loadOfficeNames(deps, db, round.unitId)
     const quarter = `ไตรมาสที่ ${round.quarter} ปีงบประมาณ พ.ศ. ${round.fiscalYear}`
-    const kept = sentOn ? await findKeptReplyTable(db, id, sentOn) : letter.keptTable
-    const table = kept ?? (await buildReplyTable(db, letter, first, day))
+    const printedTable = sentOn ? await findPrintedReplyTable(db, id, sentOn) : letter.printedTable
+    const table = printedTable ?? (await buildReplyTable(db, letter, first, day))
     const {owed} = table
     const {document, wording} = buildBodyFromStandardWording({
       ...(remindsId

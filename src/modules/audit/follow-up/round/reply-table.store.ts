@@ -17,7 +17,7 @@ export type ReplyTable = {
  * Finds the table of a letter's latest copy for signing, or else that of its withdrawn record. With `sentOn`, the copy
  * must have been printed by that date, and the record must have that date.
  */
-export async function findKeptReplyTable(db: Reader, id: string, sentOn?: Day): Promise<ReplyTable | undefined> {
+export async function findPrintedReplyTable(db: Reader, id: string, sentOn?: Day): Promise<ReplyTable | undefined> {
   const printed = await findPrintedContent<ReplyTable>(
     db,
     {kind: followUpLetterKind, subjectId: id},

@@ -30,8 +30,8 @@ export async function lockOpenRound(tx: Tx, id: string, version: number | null):
 /** Lists the agencies that have findings to follow up, without those that `round` has already asked about. */
 export async function listAgenciesToAsk(db: Reader, unitId: string, today: Day, round?: RoundProgress) {
   const sent = round?.letters.filter(({sentOn}) => sentOn) ?? []
-  const asked = new Set(sent.flatMap(({findings}) => pluckIds(findings)))
-  const open = (await listFindingsToFollowUp(db, unitId, today)).filter(({id}) => !asked.has(id))
+  const sentFindingIds = new Set(sent.flatMap(({findings}) => pluckIds(findings)))
+  const open = (await listFindingsToFollowUp(db, unitId, today)).filter(({id}) => !sentFindingIds.has(id))
   const byAgency = Map.groupBy(open, ({addresseeId}) => addresseeId)
   return (await listAuditableAgencies(db)).flatMap((agency) => {
     const count = byAgency.get(agency.id)?.length
@@ -65,10 +65,12 @@ export async function removeUnsentLetters(
 /** Changes the due date and the agencies of the first letters that have not been sent. */
 export async function changeFollowUpRound(tx: Tx, id: string, {dueOn, agencyIds}: RoundInput, version: number) {
   const round = await lockOpenRound(tx, id, version)
-  const kept = round.unsent.filter(({remindsId, agencyId}) => remindsId === null && agencyIds.includes(agencyId))
+  const chosenLetters = round.unsent.filter(
+    ({remindsId, agencyId}) => remindsId === null && agencyIds.includes(agencyId),
+  )
   await followUpRounds.change(tx, round, {dueOn}, 'changed')
-  await removeUnsentLetters(tx, round, (row) => row.remindsId === null && !pluckIds(kept).includes(row.id))
-  const added = agencyIds.filter((agencyId) => !kept.some((letter) => letter.agencyId === agencyId))
+  await removeUnsentLetters(tx, round, (row) => row.remindsId === null && !pluckIds(chosenLetters).includes(row.id))
+  const added = agencyIds.filter((agencyId) => !chosenLetters.some((letter) => letter.agencyId === agencyId))
   await addLetters(tx, round, [...new Set(added)])
 }
 

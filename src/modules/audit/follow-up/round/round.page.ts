@@ -62,7 +62,7 @@ function buildRowView(row: RoundRow, {round, barredIds, destroyedIds}: RoundPage
     actions: [
       ...(reply ? [{label: t(`followUpRound.action.${isAwaited ? 'reply' : 'replies'}`), href: reply}] : []),
       ...(unsent ? [{label: t('followUpRound.action.sendOne'), href: roundSendingPath(round.id, unsent.id)}] : []),
-      ...(unsent?.keptTable
+      ...(unsent?.printedTable
         ? [{label: t('followUpRound.action.discardLetter'), href: `${followUpLetterPath(unsent)}/discard`}]
         : []),
     ],

@@ -14,7 +14,7 @@ import {listSignedPeriodReports} from '../finding/follow-up-report/follow-up-rep
 import {loadReceiptsByFinding} from '../finding/receipt/receipt.store.ts'
 import type {FindingTable, FollowUpKind} from '../finding/tables.ts'
 import {deriveReply, needsFollowUpOn} from './reply-status.ts'
-import {findKeptReplyTable, type ReplyTable} from './reply-table.store.ts'
+import {findPrintedReplyTable, type ReplyTable} from './reply-table.store.ts'
 import {type FollowUpLetterTable, type FollowUpRoundTable, findEndingReport} from './round.ts'
 
 /** The follow-up steps by which an agency reports on a finding. */
@@ -120,7 +120,7 @@ export type RoundLetter = FollowUpLetterTable & {
   agencyName: string
   findings: RoundFinding[]
   /** Set if an unsent letter has nothing left to ask, but may already have been signed with this table. */
-  keptTable: ReplyTable | undefined
+  printedTable: ReplyTable | undefined
 }
 
 /**
@@ -137,26 +137,28 @@ export async function loadRoundProgress(db: Reader, round: FollowUpRoundTable, d
   const needsDrafts = !endedBy && stored.some(({sentOn, remindsId}) => !sentOn && !remindsId)
   const current = needsDrafts ? await listFindingsToFollowUp(db, round.unitId, day) : []
   // After a merger two letters can have one addressee. A finding is then asked about only once.
-  const asked = new Set(sentFindings.keys())
+  const listedFindingIds = new Set(sentFindings.keys())
 
   async function complete(row: FollowUpLetterTable, pickUnsent: (agencyId: string) => RoundFinding[]) {
     const agencyId = row.sentOn ? row.agencyId : await followMergers(db, row.agencyId)
     const own = row.sentOn
       ? readLetterFindingIds(row).flatMap((id) => sentFindings.get(id) ?? [])
       : pickUnsent(agencyId)
-    const keptTable = row.sentOn || endedBy || own.length > 0 ? undefined : await findKeptReplyTable(db, row.id)
-    const findings = keptTable ? [...(await loadFindingsById(db, keptTable.findingIds)).values()] : own
+    const printedTable = row.sentOn || endedBy || own.length > 0 ? undefined : await findPrintedReplyTable(db, row.id)
+    const findings = printedTable ? [...(await loadFindingsById(db, printedTable.findingIds)).values()] : own
     const agencyName = agencies.get(agencyId)?.name ?? ''
-    const letter: RoundLetter = {...row, agencyId, agencyName, dueOn: row.dueOn ?? round.dueOn, findings, keptTable}
+    const letter: RoundLetter = {...row, agencyId, agencyName, dueOn: row.dueOn ?? round.dueOn, findings, printedTable}
     return row.sentOn || (!endedBy && findings.length > 0) ? [letter] : []
   }
 
   const laterLetters = await selectLetters(db).where('roundId', '>', round.id).where('remindsId', 'is', null).execute()
   const rows = []
   for (const row of stored.filter(({remindsId}) => remindsId === null)) {
-    const [first] = await complete(row, (id) => current.filter((it) => it.addresseeId === id && !asked.has(it.id)))
+    const [first] = await complete(row, (id) =>
+      current.filter((it) => it.addresseeId === id && !listedFindingIds.has(it.id)),
+    )
     if (!first) continue
-    for (const {id} of first.findings) asked.add(id)
+    for (const {id} of first.findings) listedFindingIds.add(id)
     const addresseeId = await followMergers(db, first.agencyId)
     // A correction may have moved a finding to another agency since the letter was sent.
     const own = first.findings.filter((finding) => finding.addresseeId === addresseeId)
