@@ -205,6 +205,7 @@
 -- 0219-follow-up-rounds
 -- 0220-annual-report-main-findings
 -- 0221-actual-days
+-- 0222-saved-reports
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -5199,7 +5200,7 @@ CREATE TABLE IF NOT EXISTS saved_list (
   account_id text not null check (length(account_id) = 26),
   name text not null check (length(name) <= 255 and substr(name, -1) <> ' '),
   query text not null check (substr(query, -1) <> ' '),
-  recorded_at text not null,
+  recorded_at text not null, path text not null default '' check (length(path) <= 255 and substr(path, -1) <> ' '), shared_with text check (length(shared_with) <= 60 and substr(shared_with, -1) <> ' '),
   foreign key (account_id) references account (id),
   constraint saved_list_by_name unique (account_id, name)
 ) strict;

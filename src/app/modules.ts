@@ -35,6 +35,7 @@ import {mandates} from '#services/mandates'
 import {notifications} from '#services/notifications'
 import {proposedTexts} from '#services/proposed-texts'
 import {registers} from '#services/registers'
+import {reports} from '#services/reports'
 import {seals} from '#services/seals'
 import {search} from '#services/search'
 import {settings} from '#services/settings'
@@ -97,6 +98,7 @@ export const modules: Module[] = [
   help,
   search,
   searchPages,
+  reports,
   officeSetupModule,
   newYear,
   tours,

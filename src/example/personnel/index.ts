@@ -7,9 +7,9 @@ import {voidPersonnelFile} from '#modules/personnel/duplicate/duplicate.actions.
 import {toOfficialFormValues} from '#modules/personnel/official/change/index.ts'
 import {correctOfficial, createOfficial} from '#modules/personnel/official/official.actions.ts'
 import {findVisibleOfficial} from '#modules/personnel/official/official-file.store.ts'
-import {saveRosterList} from '#modules/personnel/roster/roster.actions.ts'
 import {allUnits, unitRows} from '#modules/personnel/unit/unit.store.ts'
 import {isSubunitWithinOffice} from '#modules/personnel/unit/unit.ts'
+import {saveView} from '#services/reports'
 import {addDays, addMonths, type Day} from '#thai'
 import {loadDemoCallerByUsername} from '../acting.ts'
 import {seedPersonnelFileEntries} from './entry.ts'
@@ -103,7 +103,8 @@ async function rosterDemo(deps: Deps, caller: Caller): Promise<void> {
   await transact(deps, caller, async (tx) => {
     for (const [at, unit] of offices.entries())
       await unitRows.change(tx, unit, {phone: `0 4200 0${100 + at}`}, 'corrected', {unitId: unit.id})
-    await saveRosterList(tx, text.savedList, 'ageFrom=55&columns=positionTitle,agency,age,service,retiresOn')
+    const query = 'from.age=55&columns=positionTitle,agency,age,service,retiresOn'
+    await saveView(tx, {name: text.savedList, path: '/personnel/officials', query, sharedWith: null})
   })
 }
 

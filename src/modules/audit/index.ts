@@ -1,7 +1,7 @@
 // Internal audit: the charter, plans, engagements with their working papers, findings, follow-up and reports.
 
 import {canSome, type Module} from '#core'
-import {createExportJob} from '#services/exports'
+import {createExportJob, createListExportJob} from '#services/exports'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {abilities} from './abilities.ts'
 import {runQueuedLedgerTests} from './analytics/analysis/analysis.actions.ts'
@@ -33,7 +33,7 @@ import {teamPeriods} from './fieldwork/team/team.invariants.ts'
 import {firstSteps} from './first-steps.ts'
 import {auditResultsLivePage} from './follow-up/annual-report/live.ts'
 import {agencyAuditsPath} from './follow-up/auditee/notice.ts'
-import {findingsSheet} from './follow-up/finding/board/board.sheet.ts'
+
 import {exportFindingsJob} from './follow-up/finding/board/board.ts'
 import {findingInvariant} from './follow-up/finding/finding.invariants.ts'
 import {findingAgendaProposals} from './follow-up/finding/offer/offer.ts'
@@ -102,6 +102,7 @@ export const audit: Module = {
   recordWarnings: async (...args) => (await import('./record-warnings.ts')).recordWarnings(...args),
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   documents,
   lateActs: {
     'engagement-notified': {label: 'engagement.state.notified', subject: 'Engagement'},
@@ -169,7 +170,9 @@ export const audit: Module = {
     'audit.count-coverage': backfillAnalysisCoverage,
     [exportRankingJob]: createExportJob(loadRankingSheet),
     [exportHitsJob]: createExportJob(loadHitsSheet),
-    [exportFindingsJob]: createExportJob(findingsSheet),
+    [exportFindingsJob]: createListExportJob(
+      async () => (await import('./follow-up/finding/board/board.list.ts')).findingList,
+    ),
   },
   ruleSubjects: [
     auditorSubjectWithDeadlines,

@@ -1,3 +1,5 @@
+import {listExportRoutes} from '#services/exports'
+import {serveList} from '#services/lists'
 import type {PageRouteRegistrar} from '#web'
 import {analysisRoutes} from './analytics/analysis/analysis.routes.ts'
 import {ledgerRoutes} from './analytics/ledger/ledger.routes.ts'
@@ -33,7 +35,7 @@ import {agencyReplyRoutes} from './follow-up/agency-reply/agency-reply.routes.ts
 import {annualReportRoutes} from './follow-up/annual-report/annual-report.routes.ts'
 import {auditeeRoutes} from './follow-up/auditee/notice.routes.ts'
 import {replyRoutes} from './follow-up/finding/answer/answer.routes.ts'
-import {findingsBoardRoutes} from './follow-up/finding/board/board.routes.ts'
+import {findingList} from './follow-up/finding/board/board.list.ts'
 import {findingCategoryRoutes} from './follow-up/finding/category/category.routes.ts'
 import {findingDraftRoutes, findingFromResultsRoutes} from './follow-up/finding/draft/draft.routes.ts'
 import {findingEditionRoutes} from './follow-up/finding/edition/edition.routes.ts'
@@ -98,7 +100,8 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   ledgerRoutes(router, deps)
   scheduleRoutes(router, deps)
   documentRequestRoutes(router, deps)
-  findingsBoardRoutes(router, deps)
+  serveList(router, deps, findingList)
+  listExportRoutes(router, deps, findingList)
   followUpRoundRoutes(router, deps)
   followUpLetterRoutes(router, deps)
   agencyReplyRoutes(router, deps)

@@ -1,7 +1,7 @@
 // The columns by which the list of results can be sorted and counted.
 import type {Reader} from '#core'
 import {findDeadlineQuotedInMessage, ruleOutcomes, ruleSeverities} from '#core/rules'
-import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
+import {type ColumnValue, type FormerListSource, hiddenValue} from '#services/lists'
 import {listResults, type ResultListQuery, type ResultRow} from './result-list.store.ts'
 import {canSeeRuleValues, type ResultViewContext, rebuildEvaluationFromResult, toOutcomeView} from './result-view.ts'
 
@@ -16,7 +16,7 @@ export function buildResultListSource(
   reading: ResultViewContext,
   visible: Parameters<typeof listResults>[1],
   query: ResultListQuery,
-): ListSource<ResultRow> {
+): FormerListSource<ResultRow> {
   const {catalogue, lang, t} = reading
   function deadlineOf(row: ResultRow): ColumnValue {
     const rule = catalogue.rules.get(row.ruleId)

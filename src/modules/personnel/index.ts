@@ -63,7 +63,7 @@ import {personnelRecordsStartDateSource} from './records-begin.store.ts'
 import {registerInvariants} from './register.invariants.ts'
 import {rebuildPersonnelSearchKeys} from './renew-keys.ts'
 import {rosterSheet} from './roster/roster.export.ts'
-import {savedRosterLists} from './roster/roster.ts'
+
 import {scopes} from './scopes.ts'
 import {taskSources} from './task-sources.ts'
 import {createUnitImportHandler} from './unit/unit-seed.actions.ts'
@@ -115,7 +115,7 @@ export {removeScheduledLeave, saveScheduledLeave} from './leave/scheduled-leave.
 export type {LeaveTable} from './leave/tables.ts'
 export {loadPaidShareLookup} from './leave/unpaid.store.ts'
 export {describeDifference} from './liaison/difference.page.ts'
-export {agencyColumn} from './list-columns.ts'
+export {agencyColumn, unitColumn} from './list-columns.ts'
 export {listOfficeHoldersFromRegister} from './office-holders.store.ts'
 export {checkSalaryPlausibility} from './official/implausible-salary.ts'
 export {exportOfficials} from './official/list/list.export.ts'
@@ -266,7 +266,7 @@ export const personnel: Module = {
     ...comparisons.record,
     ...commissionLetters.record,
     ...leaveRecordKinds,
-    ...savedRosterLists.record,
+
     Succession: handoverRecordKind,
     Unit: unitRecord,
   },

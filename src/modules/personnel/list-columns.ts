@@ -18,14 +18,49 @@ export const nameColumn = <Row extends Named>(t: Translate): ListColumn<Row> => 
   sortOnly: true,
 })
 
-/** A list column that groups each row under the agency to which its unit belongs. */
+const ministryGrouping = (directory: UnitDirectory, t: Translate) => ({
+  name: 'ministry',
+  label: t('roster.field.ministry'),
+  keyOf: (id: string) => directory.get(directory.get(id)?.officeId ?? '')?.ministry || null,
+})
+
+const unitLabel = (directory: UnitDirectory, t: Translate) => (id: string) =>
+  directory.get(id)?.label ?? t('layout.none')
+
+/** A column of the agencies to which the rows' units belong. It can also be grouped by ministry. */
 export const agencyColumn = <Row>(
   directory: UnitDirectory,
-  unitOf: (row: Row) => string,
+  unitOf: (row: Row) => string | null,
   t: Translate,
 ): ListColumn<Row> => ({
   name: 'agency',
   label: t('roster.field.agency'),
-  value: (row) => directory.get(unitOf(row))?.officeId ?? null,
-  valueLabel: (id) => directory.get(id)?.name ?? t('layout.none'),
+  value: (row) => directory.get(unitOf(row) ?? '')?.officeId ?? null,
+  valueLabel: unitLabel(directory, t),
+  groupings: [ministryGrouping(directory, t)],
+  width: 'wide',
+  isSelfExplanatory: true,
+})
+
+/** A column of units, which may be work groups. It can also be grouped by their agency (`office`) and by ministry. */
+export const unitColumn = <Row>(
+  directory: UnitDirectory,
+  t: Translate,
+  {name, label, unitOf}: {name: string; label: string; unitOf: ListColumn<Row>['value']},
+): ListColumn<Row> => ({
+  name,
+  label,
+  value: unitOf,
+  valueLabel: unitLabel(directory, t),
+  groupings: [
+    {
+      name: 'office',
+      label: t('roster.field.wholeAgency'),
+      keyOf: (id) => directory.get(id)?.officeId ?? null,
+      keyLabel: unitLabel(directory, t),
+    },
+    ministryGrouping(directory, t),
+  ],
+  width: 'wide',
+  isSelfExplanatory: true,
 })

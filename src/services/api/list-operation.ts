@@ -1,7 +1,15 @@
 // A list for programs. It sorts, counts and selects by the same columns as the list's page, and pages with `next`.
 import {z} from 'zod'
-import {invalid, invalidField, type Problem} from '#lib'
-import {arrangeListRows, type ListSource} from '#services/lists'
+import {invalid, invalidField, notFound, type Problem} from '#lib'
+import {
+  arrangeListRows,
+  buildListRequest,
+  type List,
+  type ListQuery,
+  type ListSource,
+  readCellData,
+  toPlainNumber,
+} from '#services/lists'
 import {withQuery} from '#web'
 import {type ChangeSource, changesAnswer, changesQuery, readChangesPage} from './changes.ts'
 import * as input from './input.ts'
@@ -72,10 +80,17 @@ function buildColumnParameters({sort = [], count = [], dates = []}: ColumnNames)
 const countLine = z.object({
   keys: z
     .array(text)
-    .describe('Its key in each column of `countBy`; `(none)` if unrecorded, `(hidden)` if restricted.'),
+    .describe(
+      'Its key in each column of `countBy`; `(none)` if unrecorded, `(hidden)` if restricted, `(n/a)` if it cannot have one.',
+    ),
   label: text.describe('Its last key, in words.'),
   count: z.int().describe('The number of records.'),
-  totals: z.record(text, z.number()).describe('The sums of the list’s amounts and numbers, by column.'),
+  totals: z
+    .record(text, z.number().nullable())
+    .describe('The sums of the list’s amounts and numbers, by column; null if no value is known.'),
+  missing: z
+    .record(text, z.int())
+    .describe('How many values each sum lacks, because they are not recorded or are restricted.'),
   href: href.describe('The path and query of its rows.'),
 })
 
@@ -141,7 +156,7 @@ export function listOperation<
       ctx.path,
       own.filter(([name]) => !(name in columnParameters)),
     )
-    const {rows, counts, unknownKeys} = await arrangeListRows(list.source, parameters, unarranged, t)
+    const {rows, counts, unknownKeys} = await arrangeListRows(list.source, parameters, unarranged, request)
     if (unknownKeys.length > 0)
       throw invalid(unknownKeys.map(({field, key, known}) => ({field, message: describeUnknown('value', key, known)})))
     const start = Number(query.skip ?? 0)
@@ -156,7 +171,7 @@ export function listOperation<
 
 async function pickRows<Row extends {id: string}>(source: ListSource<Row>, ids: string[]): Promise<Row[]> {
   const wanted = new Set(ids)
-  return (await source.readAll([])).filter(({id}) => wanted.has(id))
+  return ((await source.readAll?.([])) ?? []).filter(({id}) => wanted.has(id))
 }
 
 /** Finds the parameters that name a column which this reader lacks. A page would ignore them. */
@@ -167,3 +182,40 @@ function findUnreadableColumns<Row>(parameters: Record<string, string>, {columns
     return missing ? {field, message: {key: 'api.columnUnavailable', values: {column: missing}}} : []
   })
 }
+
+/**
+ * Opens a declared list for an operation. `fieldsOf` gives the named columns as the fields of an item: days as
+ * `YYYY-MM-DD`, amounts in baht, and codes in words.
+ * @param query the list's own filters, if the operation names them differently
+ * @throws Refusal not-found, invalid
+ */
+export async function openDeclaredList<Row, Parent>(
+  list: List<Row, Parent>,
+  {ctx, deps, ...request}: ApiRequest<Shape>,
+  query: ListQuery = toListQuery(request.query),
+) {
+  const {caller, lang} = ctx.state
+  if (!list.allows(caller.ability, caller.actor)) throw notFound()
+  const parent = (await list.load?.(ctx, deps)) as Parent
+  const source = await list.open(buildListRequest(deps, caller, {query, lang, purpose: 'api'}), parent)
+  function fieldsOf<Item>(row: Row, schema: z.ZodObject & z.ZodType<Item>): Item {
+    const fields = Object.keys(schema.shape).map((name) => {
+      const column = source.columns.find((each) => each.name === name)
+      if (!column) throw new Error(`${list.path} has no column ${name}`)
+      const data = readCellData(column, row)
+      return [name, typeof data === 'number' ? toPlainNumber(column, data) : data]
+    })
+    return Object.fromEntries(fields)
+  }
+  const {readPage} = source
+  return {
+    source,
+    fieldsOf,
+    ...(readPage && {readPage: () => readPage(query, apiPageSize).then((page) => ({total: null, ...page}))}),
+  }
+}
+
+const toListQuery = (values: object): ListQuery =>
+  Object.fromEntries(
+    Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])),
+  )

@@ -5,7 +5,9 @@ import {addMs, dayMs, type Message, pluckIds} from '#lib'
 import {completeStreamedFile, storeFileStream} from '#services/files'
 import type {JobResult, JobRun, JobRunner} from '#services/jobs'
 import {
+  createListSheetLoader,
   type ExportFileFormat,
+  type List,
   mediaTypes,
   type SpreadsheetExport,
   type SpreadsheetExportLoader,
@@ -43,6 +45,10 @@ export const createExportJob =
       return {said: {key: 'export.ready', values: {name: sheet.name, count, until}}, rows: count}
     })
   }
+
+/** Creates the job that exports a declared list. The list is loaded when the job first runs. */
+export const createListExportJob = (loadList: () => Promise<List>): JobRunner =>
+  createExportJob(async (...request) => createListSheetLoader(await loadList())(...request))
 
 /**
  * Stores a job's file for its requester and concludes the job, unless the job was stopped meanwhile.

@@ -2,8 +2,10 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {scheduleJob} from '#services/jobs'
 import {
+  createListSheetLoader,
   type ExportFileFormat,
   exportSheetFile,
+  type List,
   maxDirectExportRows,
   mediaTypes,
   type SpreadsheetExportLoader,
@@ -34,6 +36,19 @@ type ExportDefinition = {
 export function exportRoutes(router: Routes, deps: Deps, of: ExportDefinition): void {
   for (const form of of.forms) router.get(`${of.list}/export.${form}`, (ctx) => sendFile(ctx, deps, of, form))
   jobForm(router, deps, of)
+}
+
+/** Serves the workbook of a declared list that names an export job. */
+export function listExportRoutes(router: Routes, deps: Deps, list: List): void {
+  const job = typeof list.exports === 'object' && list.exports.job
+  if (job)
+    exportRoutes(router, deps, {
+      list: list.path,
+      title: list.title,
+      forms: ['xlsx'],
+      job,
+      sheetOf: createListSheetLoader(list),
+    })
 }
 
 async function sendFile(

@@ -13,8 +13,8 @@ declare module '#core' {
   }
 }
 
-export {exportRoutes} from './export.routes.ts'
-export {createExportJob, storeExportFile} from './export-job.ts'
+export {exportRoutes, listExportRoutes} from './export.routes.ts'
+export {createExportJob, createListExportJob, storeExportFile} from './export-job.ts'
 
 /** The exports service. Each module must allow `read` on `Export` to the users for whom its jobs write files. */
 export const exports: Module = {

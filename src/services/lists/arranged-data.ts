@@ -1,72 +1,74 @@
 // Sorts, selects and counts a list's rows as data, for a caller that shows no page.
-import type {Translate} from '#core'
 import {invalid} from '#lib'
 import {withQuery} from '#web'
 import {
-  countRowsByGroup,
-  type ListSource,
-  listSummedColumns,
-  type RowGroupTotals,
-  readSortedFilteredRows,
-} from './arrange-rows.ts'
-import {
-  type ListQueryParameters,
-  parseListSortAndGrouping,
-  toSortAndGroupParams,
-  validateArrangement,
+  type ArrangementContext,
+  listArrangedColumns,
+  parseArrangement,
+  selectGroup,
+  toArrangementParameters,
 } from './arrangement.ts'
-import {formatRowGroupLabel, getRowGroupKey, isKnownGroupKey} from './list-column.ts'
+import type {ListQuery, ListSource} from './list.ts'
+import {getRowGroupKey, isKnownGroupKey, toPlainNumber} from './list-column.ts'
+import {selectRows, sortRows} from './select-rows.ts'
+import {formatKeyLabel} from './summary.page.ts'
+import {listTableMeasures, type Summary, summarise} from './summary.ts'
 
 /**
- * Applies the parameters `sort`, `countBy`, `is.`, `from.` and `to.`. `unknownKeys` lists the selections of a value that
- * its column cannot have.
+ * Applies the parameters of an arrangement. `unknownKeys` lists the selections of a value that its column cannot have.
  * @param address the list's path with its other parameters, for the links to the rows of each count
  * @throws Refusal invalid
  */
 export async function arrangeListRows<Row>(
   source: ListSource<Row>,
-  query: ListQueryParameters,
+  query: ListQuery,
   address: string,
-  t: Translate,
+  context: ArrangementContext,
 ) {
-  const problems = validateArrangement(query, source.columns)
+  const {arrangement, problems} = parseArrangement(query, source.columns, context)
   if (problems.length > 0) throw invalid(problems)
-  const arrangement = parseListSortAndGrouping(query, source.columns)
-  const {countBy, selections} = arrangement
-  const rows = (await readSortedFilteredRows({...source, filtersInMemory: true}, arrangement)) ?? []
-  const summed = listSummedColumns(source)
+  const {countBy, selections, sort} = arrangement
+  const summed = countBy.length > 0 ? listTableMeasures(source, arrangement).map(({column}) => column) : []
+  const all = (await source.readAll?.([...listArrangedColumns(arrangement), ...summed].map(({name}) => name))) ?? []
+  const selected = selectRows(all, arrangement)
 
-  function buildLine({count, sums}: RowGroupTotals, keys: string[]) {
-    const chosen = countBy.slice(0, keys.length).map((column, index) => ({column, key: keys[index] ?? ''}))
-    const others = selections.filter(({column}) => !chosen.some((each) => each.column === column))
-    const last = chosen.at(-1)
-    const totals = summed.map(({name, kind}, index) => [name, (sums[index] ?? 0) / (kind === 'money' ? 100 : 1)])
+  function buildLine({axes, measures, totalsAt}: Summary<Row>, keys: string[]) {
+    const {count, figures} = totalsAt(keys[0] ?? null, keys[1])
+    const chosen = axes.reduce(
+      (rest, {dimension}, index) => selectGroup(rest, dimension, keys[index] ?? null),
+      selections,
+    )
+    const byColumn = <Value>(of: (index: number) => Value) =>
+      Object.fromEntries(measures.map(({column}, index) => [column.name, of(index)]))
+    const last = axes[keys.length - 1]
     return {
       keys,
-      label: last ? formatRowGroupLabel(last.column, last.key, t) : t('list.total'),
+      label: last ? formatKeyLabel(last, keys.at(-1) ?? null, context.t) : context.t('list.total'),
       count,
-      totals: Object.fromEntries(totals) as Record<string, number>,
-      href: withQuery(address, toSortAndGroupParams({...arrangement, countBy: [], selections: [...others, ...chosen]})),
+      totals: byColumn((index) => {
+        const [value = null, measure] = [figures[index]?.value, measures[index]]
+        return value === null || !measure ? null : toPlainNumber(measure.column, value)
+      }),
+      missing: byColumn((index) => figures[index]?.missing ?? 0),
+      href: withQuery(address, toArrangementParameters({...arrangement, countBy: [], selections: chosen})),
     }
   }
 
-  const listLines = ({groups}: RowGroupTotals, above: string[]): ReturnType<typeof buildLine>[] =>
-    groups.flatMap((group) => [buildLine(group, [...above, group.key]), ...listLines(group, [...above, group.key])])
-
-  async function listUnknownKeys() {
-    const doubtful = selections.filter(
-      ({column: {order}, key}) => order?.length && isKnownGroupKey(key) && !order.includes(key),
-    )
-    const all = doubtful.length > 0 ? await source.readAll(doubtful.map(({column}) => column.name)) : []
-    return doubtful
-      .filter(({column, key}) => !all.some((row) => getRowGroupKey(column, row) === key))
-      .map(({column, key}) => ({field: `is.${column.name}`, key, known: column.order ?? []}))
+  function listLines(summary: Summary<Row>) {
+    const [first, second] = summary.axes
+    return (first?.keys ?? [])
+      .flatMap((key) => [[key], ...(second?.keys ?? []).map((other) => [key, other])])
+      .map((keys) => buildLine(summary, keys))
+      .filter(({count}) => count > 0)
   }
 
-  const total = countBy.length > 0 ? countRowsByGroup(rows, countBy, summed, source.recordIdOf) : null
+  const summary = summarise(source, selected, arrangement, context.today)
   return {
-    rows,
-    counts: total && {lines: listLines(total, []), total: buildLine(total, [])},
-    unknownKeys: rows.length === 0 ? await listUnknownKeys() : [],
+    rows: sort && !summary ? sortRows(selected, sort.column, sort.isDescending) : selected,
+    counts: summary && {lines: listLines(summary), total: buildLine(summary, [])},
+    unknownKeys: (selected.length === 0 ? selections : [])
+      .filter(({dimension: {order}, key}) => order?.length && isKnownGroupKey(key) && !order.includes(key))
+      .filter(({dimension, key}) => !all.some((row) => getRowGroupKey(dimension, row) === key))
+      .map(({dimension, key}) => ({field: `is.${dimension.name}`, key, known: dimension.order ?? []})),
   }
 }

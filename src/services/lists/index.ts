@@ -1,15 +1,32 @@
-// Lists: the page, its filters, its paging, its sorting, its counts and its export, served from one declaration.
-export type {ListSource} from './arrange-rows.ts'
+// Lists: the page, filters, tables, charts, print and export of each follow from one declaration.
 export {arrangeListRows} from './arranged-data.ts'
-export {applyListSortAndGrouping, arrangePrintedRows} from './arranged-list.ts'
-export {buildSortedOrGroupedExport, splitRowsIntoBatches} from './arranged-sheet.ts'
-export {isRowSelectionParameter} from './arrangement.ts'
-export {hasDateRange} from './date-range.ts'
-export {exportSheetFile, listRoutes, sendSpreadsheetExport} from './list.routes.ts'
-export {type ColumnValue, hiddenValue, type ListColumn} from './list-column.ts'
-export {buildListExport, buildListExportLink} from './list-export.ts'
-export {defineSimpleListPage} from './plain-list.ts'
+export {isColumnFilterParameter} from './arrangement.ts'
+export {readCellData} from './cells.ts'
+export type {ListSource as FormerListSource} from './former/arrange-rows.ts'
+export {applyListSortAndGrouping, arrangePrintedRows} from './former/arranged-list.ts'
+export {buildSortedOrGroupedExport, splitRowsIntoBatches} from './former/arranged-sheet.ts'
+export {hasDateRange} from './former/date-range.ts'
+export {listRoutes} from './former/list.routes.ts'
+export {buildListExport, buildListExportLink} from './former/list-export.ts'
+export {defineSimpleListPage} from './former/plain-list.ts'
+export {loadListPage, serveList} from './list.routes.ts'
+export {createListSheetLoader} from './list.sheet.ts'
+export {
+  defineList,
+  type List,
+  type ListFilter,
+  type ListQuery,
+  type ListRequest,
+  type ListSource,
+  type OpenedList,
+  type Report,
+  reportAreas,
+} from './list.ts'
+export {type ColumnValue, hiddenValue, type ListColumn, notApplicable, toPlainNumber} from './list-column.ts'
+export {buildListRequest, openListView, readPages} from './list-view.ts'
 export {hasRefusedFilters, refuseFiltersOnPage} from './refused-filters.ts'
+export {readyReportPath, reportsPath, savedViewPath, savedViews, saveViewPath} from './saved-view.ts'
+export {exportSheetFile, sendSpreadsheetExport} from './send-sheet.ts'
 export {
   type ExportFileFormat,
   maxDirectExportRows,

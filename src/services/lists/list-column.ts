@@ -1,64 +1,96 @@
-// The columns by which a list can be sorted and counted, and the order and labels of their values.
+// The column of a list. One declaration gives its cell, sorting, filter, groups, totals, export and field in the API.
 import type {Translate} from '#core'
-import type {ExportCellValue} from '#lib/sheets'
 import {fiscalYearOf, formatBaht, formatNumber, sortInThaiOrder} from '#thai'
 
-/** Stands for a value that this reader may not see. Null stands for a value that is not recorded. */
+/** Stands for a value that this reader may not see. */
 export const hiddenValue = Symbol('hidden')
+
+/** Stands for a value that the record cannot have, such as the debt of a finding that concerns no money. */
+export const notApplicable = Symbol('not applicable')
+
+/** Null stands for a value that is not recorded. A total says how many such values, and how many hidden ones, it lacks. */
 export type ColumnValue = string | number | null | typeof hiddenValue
 
+/** A remark under a cell's value, such as the days that are left. It is shown and printed, but not exported. */
+export type CellRemark = string | {text: string; tone: string | null} | null | undefined | false
+
+/** A coarser way to group a column's values, such as units by their ministry. */
+export type Grouping = {
+  /** Follows the column's name in an address, as in `countBy=agency:ministry`. */
+  name: string
+  label: string
+  /** Returns the key of the group to which a value belongs, or null if that is not recorded. */
+  keyOf(value: string): string | null
+  keyLabel?(key: string): string
+}
+
 export type ListColumn<Row> = {
-  /** The column's name in URLs. Saved lists store it, and an operation of the API may promise it. */
+  /** The column's name in addresses. Saved reports store it, and an operation of the API may promise it. */
   name: string
   /** The heading, in the reader's language. */
   label: string
-  /**
-   * Returns the row's value for sorting and grouping. It must return `hiddenValue` if the user may not see the value,
-   * because the sort order would otherwise reveal it.
-   */
-  value(row: Row): ColumnValue
-  /**
-   * The type of the column's values; text if omitted. Dates are grouped by fiscal year when rows are counted. Money
-   * values are in satang (1/100 baht).
-   */
+  /** Returns `hiddenValue` wherever the reader may not see the value, because order and counts would reveal it. */
+  value(row: Row): ColumnValue | typeof notApplicable
+  /** The type of the values; text if omitted. Money is in satang. */
   kind?: 'day' | 'number' | 'money'
   /** Returns the label of a text value that is an id or a code. Rows are sorted by this label. */
   valueLabel?(value: string): string
-  /** The label of the rows without a value, if the list has words of its own for them. */
+  /** The label of a value that is not recorded, if the list has words of its own for it. */
   unrecordedLabel?: string
-  /** Returns the row's cell in `buildListExport`, where `value` is only a sort key. It is not called for a hidden value. */
-  exported?(row: Row): ExportCellValue
+  /** The label of `notApplicable`, if it needs more than a dash. */
+  notApplicableLabel?: string
   /** The order of text values that have one, such as levels or states. Other values follow alphabetically. */
   order?: readonly string[]
-  /**
-   * If true, users can sort by this column but not group by it. Use this where nearly every row has a different value,
-   * as with names and amounts.
-   */
+  /** Returns the text for page and workbook, where `value` is only a key to sort or group by. */
+  text?(row: Row): string
+  /** Words a number on the page, as in '40 %'. The workbook gets the number. */
+  format?(value: number): string
+
+  /** Shows the value as a badge in this tone, or as plain text if the tone is null. */
+  tone?(row: Row): string | null
+  /** Makes the value a link. The first column links to the list's `href` instead. */
+  href?(row: Row): string | null
+  remarks?(row: Row): readonly CellRemark[]
+  /** Shows the value as a second line of the named column. It is left out where it is not recorded. */
+  under?: string
+  /** `wide` keeps a text from being squeezed, and `widest` gives it the spare room. */
+  width?: 'nowrap' | 'wide' | 'widest'
+  /** Set this if the value needs no heading before it on a phone, as a unit's name does not. */
+  isSelfExplanatory?: boolean
+
+  /** Set this where nearly every row has a different value, as with names. Numbers are then grouped only in `bands`. */
   sortOnly?: boolean
-  /**
-   * If true, the view that counts rows by group also shows this column's total. The column must hold numbers or money.
-   */
+  /** The first whole number of each band after the lowest, ascending: `[30, 40]` gives below 30, 30–39, and 40 or more. */
+  bands?: readonly number[]
+  groupings?: readonly Grouping[]
+  /** Shows the column's total without being asked. */
   summed?: boolean
-  /** If true, the total takes only the highest value among the rows of one record. See `ListSource.recordIdOf`. */
+  /** Set this for a number whose sum means nothing, such as an age or a score. It can still be averaged. */
+  averagedOnly?: boolean
+  /** If true, a total takes only the highest value among the rows of one record. See `ListSource.recordIdOf`. */
   summedOncePerRecord?: boolean
 }
 
 const unrecordedKey = '(none)'
 const hiddenKey = '(hidden)'
+export const notApplicableKey = '(n/a)'
 
 /** Returns the key of the group in which a row is counted. The key also selects the group's rows in an address. */
 export function getRowGroupKey<Row>(column: ListColumn<Row>, row: Row): string {
   const value = column.value(row)
   if (value === hiddenValue) return hiddenKey
+  if (value === notApplicable) return notApplicableKey
   if (value === null || value === '') return unrecordedKey
   return String(column.kind === 'day' ? fiscalYearOf(String(value)) : value)
 }
 
-export const isKnownGroupKey = (key: string): boolean => key !== hiddenKey && key !== unrecordedKey
+export const isKnownGroupKey = (key: string): boolean =>
+  key !== hiddenKey && key !== unrecordedKey && key !== notApplicableKey
 
 export function formatRowGroupLabel<Row>(column: ListColumn<Row>, key: string, t: Translate): string {
-  const {kind, valueLabel, unrecordedLabel} = column
+  const {kind, valueLabel, unrecordedLabel, notApplicableLabel} = column
   if (key === hiddenKey) return t('list.hiddenValue')
+  if (key === notApplicableKey) return notApplicableLabel ?? t('list.notApplicable')
   if (key === unrecordedKey) return unrecordedLabel ?? t('layout.none')
   if (kind === 'day') return t('list.ofYear', {year: key})
   return valueLabel?.(key) ?? key
@@ -66,6 +98,14 @@ export function formatRowGroupLabel<Row>(column: ListColumn<Row>, key: string, t
 
 export const formatSum = <Row>({kind}: ListColumn<Row>, sum: number): string =>
   kind === 'money' ? formatBaht(sum) : formatNumber(sum)
+
+/** Whether the column holds quantities, which can be added up and limited to a range. */
+export const isQuantity = <Row>({kind, text}: ListColumn<Row>): boolean =>
+  (kind === 'number' || kind === 'money') && !text
+
+/** Converts a quantity to the unit that files and programs get: baht for money. */
+export const toPlainNumber = <Row>({kind}: ListColumn<Row>, value: number): number =>
+  kind === 'money' ? value / 100 : value
 
 /** Returns the distinct values of a column in ascending order. */
 export function sortDistinctColumnValues<Row, Value extends string | number>(

@@ -5,7 +5,7 @@ import type {SpreadsheetExport} from './sheet.ts'
  * Returns the builder of a list's export event. The event belongs to the province, because the trail shows only the
  * events of a record. It holds the number of rows and no filter, because a search word can be a name.
  */
-export async function buildListExportEvent(db: Reader, type: string): Promise<SpreadsheetExport['eventOf']> {
+export async function buildListExportEvent(db: Reader, type: string, more = {}): Promise<SpreadsheetExport['eventOf']> {
   const province = await db
     .selectFrom('unit')
     .select('id')
@@ -13,5 +13,5 @@ export async function buildListExportEvent(db: Reader, type: string): Promise<Sp
     .orderBy('id')
     .executeTakeFirst()
   const unitId = province?.id ?? null
-  return (rows) => ({type, subject: 'Unit', subjectId: unitId ?? 'all', unitId, after: {rows}})
+  return (rows) => ({type, subject: 'Unit', subjectId: unitId ?? 'all', unitId, after: {...more, rows}})
 }

@@ -28,7 +28,7 @@ export type SearchablePage = {
 
 declare module '#core' {
   interface Module {
-    searchPages?(): Promise<SearchablePage[]>
+    searchPages?(deps: Deps, caller: Caller): Promise<SearchablePage[]>
   }
 }
 
@@ -53,7 +53,9 @@ async function readOpenPages(deps: Deps, caller: Caller): Promise<OpenPage[]> {
     {label: 'help.title', href: '/help'},
   ]
   const entries = listNavEntries(deps, caller)
-  const others = (await Promise.all(listEnabledModules(deps, caller).map((module) => module.searchPages?.() ?? [])))
+  const others = (
+    await Promise.all(listEnabledModules(deps, caller).map((module) => module.searchPages?.(deps, caller) ?? []))
+  )
     .flat()
     .filter(({href}) => actor.officialId !== null || !href.includes(':own'))
     .filter(({shows}) => shows(ability, actor))

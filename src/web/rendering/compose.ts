@@ -36,11 +36,14 @@ function inLayout(source: string, sources: Sources): string {
   if (!call || !layout) return source
   const slots = new Map([...source.matchAll(slot)].map(([, name, content]) => [name, content?.trim()]))
   const rest = source.replace(slot, '')
-  const filled = layout.replace(slotPlace, (place, optional, otherwise, required) => {
-    const content = slots.get(optional ?? required)
-    return content ?? (optional ? otherwise : place)
-  })
-  return rest.replace(call, () => filled)
+  // A slot's content can have slots of its own, for the views that extend this one.
+  const fill = (text: string): string =>
+    text.replace(slotPlace, (place, optional, otherwise, required) => {
+      const content = slots.get(optional ?? required)
+      if (content === undefined) return optional ? otherwise : place
+      return fill(content)
+    })
+  return rest.replace(call, () => fill(layout))
 }
 
 /**

@@ -99,7 +99,7 @@ for (const table of ['account', 'savedList'] as const)
     const {url} = await theCluster()
     const [here, there] = [programOn(t, url(0)), programOn(t, url(1))]
     const {accountId: id} = await createTestPerson(here)
-    const list = {id, accountId: id, name: 'a', query: 'a', recordedAt: here.clock.now()}
+    const list = {id, accountId: id, name: 'a', path: '', query: 'a', recordedAt: here.clock.now()}
     if (table === 'savedList') await here.db.insertInto(table).values(list).execute()
     const row = ({db}: Pick<Deps, 'db'>) => db.selectFrom(table).selectAll().where('id', '=', id)
     const joined = ({db}: Tx) =>

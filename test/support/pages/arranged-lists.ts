@@ -31,7 +31,7 @@ export const sortableListCases: ArrangedList[] = [
     '/appraisal/scores',
   ),
   ...main('secretary', '/meetings', '/resolutions', '/resolutions/tasks'),
-  ...main('chief-auditor', '/audit/findings', '/audit/engagements', '/audit/torts'),
+  ...main('chief-auditor', '/audit/engagements', '/audit/torts'),
   ...main('centre-head', '/damrongtham/matters'),
   ...further(
     'hr-head',

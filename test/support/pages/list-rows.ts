@@ -18,3 +18,24 @@ export async function readAllRows(client: Client, address: string): Promise<stri
 /** The leave table has a row for each office in which an official served, and counts each official once. */
 export const countRecords = (href: string, rows: string[]) =>
   href.startsWith('/personnel/leave/officials') ? new Set(rows).size : rows.length
+
+/** A cell of a list's page. `lines` are its second lines and remarks. */
+export type ListCell = {
+  name: string
+  text: string
+  isAbsent: boolean
+  tone: string | null
+  href: string | null
+  lines: {text: string; tone: string | null}[]
+}
+
+/** Returns the cell of a column in one of the `items` of a list's page. */
+export function cellOf({cells}: {cells: ListCell[]}, name: string): ListCell {
+  const cell = cells.find((each) => each.name === name)
+  if (!cell) throw new Error(`the row has no cell ${name}`)
+  return cell
+}
+
+/** Returns all that a row shows, as one text. */
+export const rowText = ({cells}: {cells: ListCell[]}): string =>
+  cells.flatMap(({text, lines}) => [text, ...lines.map((line) => line.text)]).join(' | ')

@@ -24,6 +24,7 @@ import {opennessRouteAccess} from './addresses/openness.ts'
 import {pmqaRouteAccess} from './addresses/pmqa.ts'
 import {privacyRouteAccess} from './addresses/privacy.ts'
 import {qualityRouteAccess} from './addresses/quality.ts'
+import {reportRouteAccess} from './addresses/reports.ts'
 import {ruleResultRouteAccess} from './addresses/result.ts'
 import {retentionRouteAccess} from './addresses/retention.ts'
 import {buildRosterRouteAccess} from './addresses/roster.ts'
@@ -317,6 +318,7 @@ export const accessByRoute: Record<string, RouteAccess> = {
   ...dispatchRouteAccess,
   ...documentRouteAccess,
   ...searchRouteAccess,
+  ...reportRouteAccess,
   'GET /help': 'everybody',
   'GET /help/:name': 'everybody',
   'GET /help/reference/:name': 'everybody',
@@ -785,7 +787,7 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /audit/findings/export.xlsx': seesAuditors,
   'GET /audit/findings/export': seesAuditors,
   'POST /audit/findings/export': seesAuditors,
-  'GET /audit/findings/filters': seesAuditors,
+
   'GET /audit/findings/report': seesAuditors,
   'GET /audit/findings/others/new': audits,
   'POST /audit/findings/others': audits,

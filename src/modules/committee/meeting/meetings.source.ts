@@ -1,6 +1,6 @@
 // The columns by which the list of meetings can be sorted and counted.
 import type {Reader} from '#core'
-import type {ListSource} from '#services/lists'
+import type {FormerListSource} from '#services/lists'
 import type {PageViewerContext} from '#web'
 import {type MeetingListRow, visibleMeetings} from './meeting.store.ts'
 import {meetingTones} from './meeting.ts'
@@ -10,14 +10,14 @@ export const buildMeetingListSource = (
   db: Reader,
   {ability, t}: PageViewerContext,
   filter: {committeeId?: string; year?: number},
-): ListSource<MeetingListRow> => ({
+): FormerListSource<MeetingListRow> => ({
   columns: [
     {
       name: 'number',
       label: t('meeting.one'),
       kind: 'number',
       value: (row) => row.year * 10_000 + row.number,
-      exported: ({number, year}) => t('meeting.number', {number, year}),
+      text: ({number, year}) => t('meeting.number', {number, year}),
       sortOnly: true,
     },
     {name: 'committee', label: t('meeting.field.committee'), value: (row) => row.committeeName},

@@ -1,7 +1,7 @@
 // The columns by which resolutions and their tasks can be sorted and counted.
 import type {Reader, Translate} from '#core'
 import {unitDirectory} from '#modules/personnel'
-import type {ListSource} from '#services/lists'
+import type {FormerListSource} from '#services/lists'
 import type {Day} from '#thai'
 import type {PageViewerContext} from '#web'
 import {
@@ -23,7 +23,7 @@ export const buildResolutionListSource = (
   db: Reader,
   {ability, t}: PageViewerContext,
   filter: ResolutionFilter & {text: string},
-): ListSource<ResolutionRow> => ({
+): FormerListSource<ResolutionRow> => ({
   columns: [
     {name: 'title', label: t('resolutions.matter'), value: (row) => row.title, sortOnly: true},
     {name: 'committee', label: t('resolutions.committee'), value: (row) => row.committeeName},
@@ -55,7 +55,7 @@ export const isResolutionTaskOverdue = ({dueOn}: ResolutionTaskRow, today: Day):
 export async function buildResolutionTaskListSource(
   db: Reader,
   {ability, today, t}: PageViewerContext,
-): Promise<ListSource<ResolutionTaskRow>> {
+): Promise<FormerListSource<ResolutionTaskRow>> {
   const directory = await unitDirectory(db)
   /**
    * Returns the agency name by which a task is grouped in the list's totals. For a task assigned to a person or an

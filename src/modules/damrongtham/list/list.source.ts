@@ -1,6 +1,6 @@
 // The columns by which the list of matters can be sorted and counted.
 import type {Ability, Reader, Translate} from '#core'
-import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
+import {type ColumnValue, type FormerListSource, hiddenValue} from '#services/lists'
 import {matterNumber, matterOutcomes, matterStates} from '../matter/matter.ts'
 import {buildMatterListItem} from './list.page.ts'
 import {listAllMatchingMatters, type MatterListRow} from './list.store.ts'
@@ -20,7 +20,7 @@ export const matterListSource = (
   ability: Ability,
   query: MatterListQuery,
   t: Translate,
-): ListSource<MatterListRow> => ({
+): FormerListSource<MatterListRow> => ({
   columns: [
     {name: 'title', label: t('matter.field.title'), value: unlessHandedOver('title'), sortOnly: true},
     {
@@ -28,7 +28,7 @@ export const matterListSource = (
       label: t('matter.field.number'),
       kind: 'number',
       value: (row) => row.fiscalYear * 10_000_000 + row.number,
-      exported: matterNumber,
+      text: matterNumber,
       sortOnly: true,
     },
     {name: 'receivedOn', label: t('matter.field.receivedOn'), kind: 'day', value: (row) => row.receivedOn},

@@ -1,6 +1,6 @@
 // The columns by which the gifts of a year can be sorted and counted.
 import type {Translate} from '#core'
-import type {ListSource} from '#services/lists'
+import type {FormerListSource} from '#services/lists'
 import {giftBadge} from './gift.page.ts'
 import {giftName, giftOutcomes} from './gift.ts'
 import type {GiftTable} from './tables.ts'
@@ -12,7 +12,7 @@ const stateLabelKeys = [
   'gift.stands.withdrawn',
 ]
 
-export const giftListSource = (gifts: readonly GiftTable[], t: Translate): ListSource<GiftTable> => ({
+export const giftListSource = (gifts: readonly GiftTable[], t: Translate): FormerListSource<GiftTable> => ({
   columns: [
     {name: 'name', label: t('gift.field.what'), value: giftName, sortOnly: true},
     {name: 'reporter', label: t('gift.field.reporter'), value: (gift) => gift.reporter},

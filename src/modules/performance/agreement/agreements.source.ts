@@ -1,7 +1,7 @@
 // The columns by which the agreements of a year can be sorted and counted.
 import type {Reader} from '#core'
 import {pluckIds} from '#lib'
-import {type ListSource, splitRowsIntoBatches} from '#services/lists'
+import {type FormerListSource, splitRowsIntoBatches} from '#services/lists'
 import type {PageViewerContext} from '#web'
 import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
@@ -17,7 +17,7 @@ export function createAgreementListSource(
   db: Reader,
   reader: PageViewerContext,
   filter: AgreementFilter,
-): ListSource<Row> {
+): FormerListSource<Row> {
   const {ability, lang, today, t} = reader
   async function withScores(rows: AgreementWithUnitName[]): Promise<Row[]> {
     const scores = new Map<string, number | null>()
@@ -59,7 +59,7 @@ export function createAgreementListSource(
         label: t('agreement.field.latestScore'),
         kind: 'number',
         value: (row) => row.latestScore ?? null,
-        exported: (row) => Number(formatScore(row.latestScore ?? 0)),
+        text: (row) => formatScore(row.latestScore ?? 0),
         sortOnly: true,
       },
     ],

@@ -1,6 +1,6 @@
 // The columns by which the list of contracts can be sorted and counted.
 import type {Ability, Reader, Translate} from '#core'
-import type {ListSource} from '#services/lists'
+import type {FormerListSource} from '#services/lists'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {type ContractQuery, type ContractRow, listContractRows, placeholderContractEndDate} from './contract.store.ts'
@@ -11,7 +11,7 @@ export const contractsSource = (
   ability: Ability,
   {question, tab, directory}: {question: ContractQuery; tab: ContractTab; directory: UnitDirectory},
   t: Translate,
-): ListSource<ContractRow> => ({
+): FormerListSource<ContractRow> => ({
   columns: [
     nameColumn<ContractRow>(t),
     {name: 'positionTitle', label: t('personnel.official.position'), value: (row) => row.positionTitle},

@@ -1,7 +1,7 @@
 // The columns by which the table of a year's leave can be sorted and counted.
 
 import {type Ability, cached, type Deps} from '#core'
-import type {ListColumn, ListSource} from '#services/lists'
+import type {FormerListSource, ListColumn} from '#services/lists'
 import {type Day, fiscalYearEnd} from '#thai'
 import {type Ctx, translatorFor} from '#web'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
@@ -47,7 +47,7 @@ const readAllRows = cached(
   },
 )
 
-export async function leaveYearSource(deps: Deps, ctx: Ctx, year: number): Promise<ListSource<Row>> {
+export async function leaveYearSource(deps: Deps, ctx: Ctx, year: number): Promise<FormerListSource<Row>> {
   const t = translatorFor(ctx)
   const figureColumns = leaveYearColumns.map(
     (name): ListColumn<Row> => ({

@@ -1,7 +1,7 @@
 // The columns by which the list of posts can be sorted and counted.
 import {type Ability, cached, type Deps, type Translate} from '#core'
 import {readJson} from '#lib'
-import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
+import {type ColumnValue, type FormerListSource, hiddenValue} from '#services/lists'
 import {agencyColumn} from '../list-columns.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
 import {positionOccupancyStatuses} from './position.ts'
@@ -48,7 +48,7 @@ export const positionsSource = (
   ability: Ability,
   {directory, asks}: PositionsParams,
   t: Translate,
-): ListSource<PositionWithHolders> => ({
+): FormerListSource<PositionWithHolders> => ({
   columns: [
     // Padding sorts position 9 before position 10.
     {name: 'number', label: t('position.field.number'), value: ({row}) => row.number.padStart(20, '0'), sortOnly: true},

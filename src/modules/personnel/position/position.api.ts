@@ -2,7 +2,7 @@ import {z} from 'zod'
 import {canSome} from '#core'
 import {notFound} from '#lib'
 import {type ApiRequest, apiPageSize, input, listOperation, output} from '#services/api'
-import type {ListSource} from '#services/lists'
+import type {FormerListSource} from '#services/lists'
 import {formatDay, fullName} from '#thai'
 import {toUntranslatedOptions} from '#web'
 import {officialPath, personnelTypes} from '../official/official.ts'
@@ -117,7 +117,7 @@ export const listPositionsOperation = listOperation({
     const params = await parsePositionListRequest(deps, query)
     const {filter, directory, asks} = params
     const {columns, readAll} = positionsSource(deps, ability, params, t)
-    const source: ListSource<Row> = {
+    const source: FormerListSource<Row> = {
       columns,
       readAll: async (names) => (await readAll(names)).map((position) => ({...position, id: position.row.id})),
     }

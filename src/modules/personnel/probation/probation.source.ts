@@ -1,6 +1,6 @@
 // The columns by which the probation calendar can be sorted and counted.
 import type {Translate} from '#core'
-import type {ListSource} from '#services/lists'
+import type {FormerListSource} from '#services/lists'
 import type {DateCursor} from '../date-cursor.ts'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
@@ -14,7 +14,7 @@ export const probationsSource = (
   rows: readonly ProbationListItem[],
   directory: UnitDirectory,
   t: Translate,
-): ListSource<ProbationListItem> => ({
+): FormerListSource<ProbationListItem> => ({
   columns: [
     nameColumn<ProbationListItem>(t),
     {name: 'positionTitle', label: t('personnel.official.position'), value: (row) => row.positionTitle},

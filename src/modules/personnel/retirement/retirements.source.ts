@@ -1,6 +1,6 @@
 // The columns by which the list of people leaving service can be sorted and counted.
 import type {Ability, Reader, Translate} from '#core'
-import type {ListSource} from '#services/lists'
+import type {FormerListSource} from '#services/lists'
 import {addDays} from '#thai'
 import {agencyColumn, nameColumn, rankedLevelNames} from '../list-columns.ts'
 import {formatPositionLevel, personnelTypes} from '../official/official.ts'
@@ -13,7 +13,7 @@ export const retirementsSource = (
   ability: Ability,
   {question, directory}: {question: RetirementQuery; directory: UnitDirectory},
   t: Translate,
-): ListSource<Retirement> => ({
+): FormerListSource<Retirement> => ({
   columns: [
     nameColumn<Retirement>(t),
     {name: 'positionTitle', label: t('personnel.official.position'), value: (row) => row.positionTitle},

@@ -4,7 +4,7 @@
 
 import type {Ability} from '#core'
 import {invalidField} from '#lib'
-import {isRowSelectionParameter} from '#services/lists'
+import {isColumnFilterParameter} from '#services/lists'
 import {type Day, readNationalId} from '#thai'
 import {withQuery} from '#web'
 import {type OfficialListFilter, officialFilterToParams} from '../official/list/list.ts'
@@ -93,7 +93,7 @@ export function staffListPath(query: Record<string, string | number | null>, abi
 export function requireRosterFiltersApplicable(query: Record<string, string>, moment: {knownOn: Day | null} | null) {
   const hasFilter =
     pickRosterParameters(query).some(([name]) => name !== 'columns') ||
-    Object.keys(query).some((name) => isRowSelectionParameter(name) && query[name])
+    Object.keys(query).some((name) => isColumnFilterParameter(name) && query[name])
   if (hasFilter && moment?.knownOn) throw invalidField('knownOn', 'roster.notAsKnown')
   return hasFilter
 }

@@ -54,7 +54,7 @@ export const personnelCorrections: Record<string, TableCorrectionMethod> = {
     '/personnel/orders/:id/correction/lines/:line/change',
     '/personnel/orders/:id/correction/lines/:line/removal',
   ],
-  saved_list: ['/personnel/lists/choice', '/personnel/lists/:id/removal'],
+  saved_list: ['/reports/:id', '/reports/:id/removal'],
   import: ['/personnel/imports/:id/removal', '/personnel/imports/:id/reversal'],
   import_row: {derived: 'A job reads it from the file, and reverses it with its import.'},
   comparison: ['/personnel/liaison/comparisons/:id/removal', '/personnel/liaison/comparisons/:id/withdrawal'],

@@ -20,7 +20,7 @@ const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST 
  */
 export const buildRosterRouteAccess = (officials: TestAccountName[]): Record<string, RouteAccess> => ({
   ...form('/personnel/lists/choice', readsFiles),
-  'POST /personnel/lists/:id/removal': readsFiles,
+
   ...form('/personnel/lists/export', registers),
   'GET /personnel/lists/export.xlsx': registers,
   'GET /personnel/statistics': readsFiles,

@@ -2,7 +2,7 @@
 
 import {can, canSome, type Reader} from '#core'
 import {notFound} from '#lib'
-import type {ListSource} from '#services/lists'
+import type {FormerListSource} from '#services/lists'
 import type {PageViewerContext} from '#web'
 import {auditUnitIds, loadAgenciesOfYear} from '../../agencies.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
@@ -43,7 +43,7 @@ export async function buildEngagementListSource(
   {ability, t}: PageViewerContext,
   unitIds: readonly string[],
   filter: EngagementFilter,
-): Promise<ListSource<Row>> {
+): Promise<FormerListSource<Row>> {
   const agencies = await loadAgenciesOfYear(db, filter.year)
   const rounds = await loadRoundAgencyIds(db)
   return {
@@ -54,7 +54,7 @@ export async function buildEngagementListSource(
         label: t('engagement.number'),
         kind: 'number',
         value: (row) => row.fiscalYear * 10_000 + row.number,
-        exported: (row) => formatEngagementNumber(row, t),
+        text: (row) => formatEngagementNumber(row, t),
         sortOnly: true,
       },
       {

@@ -1,5 +1,5 @@
 // The columns by which the list of tort cases can be sorted and counted.
-import type {ListColumn, ListSource} from '#services/lists'
+import type {FormerListSource, ListColumn} from '#services/lists'
 import type {PageViewerContext} from '#web'
 import {getTortClosedOrDueDate, type TortListPageData, tortBadge, tortDateHeading} from './tort.page.ts'
 import type {TortSummary} from './tort.store.ts'
@@ -19,7 +19,7 @@ const stepsInOrder: readonly NonNullable<TortSummary['next']>[] = [
 export function tortListSource(
   {torts, closed, withClosed, agencies}: TortListPageData,
   {today, t}: PageViewerContext,
-): ListSource<TortSummary> {
+): FormerListSource<TortSummary> {
   const nextStep: ListColumn<TortSummary> = {
     name: 'next',
     label: t('tort.list.next'),

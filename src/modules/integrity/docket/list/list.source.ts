@@ -1,6 +1,6 @@
 // The columns by which complaints and disciplinary cases can be sorted and counted.
 import type {Ability, Reader, Translate} from '#core'
-import type {ListSource} from '#services/lists'
+import type {FormerListSource} from '#services/lists'
 import {docketStates} from '../docket.ts'
 import {type DocketListResult, listAllMatchingDockets} from './list.store.ts'
 import type {DocketListQuery} from './list.ts'
@@ -18,7 +18,7 @@ export const docketListSource = (
   ability: Ability,
   query: DocketListQuery,
   t: Translate,
-): ListSource<Row> => ({
+): FormerListSource<Row> => ({
   columns: [
     {name: 'title', label: t('docket.field.title'), value: (row) => row.title, sortOnly: true},
     {name: 'reference', label: t('docket.field.reference'), value: (row) => row.reference, sortOnly: true},

@@ -1,7 +1,7 @@
 // The columns by which the scores of a round can be sorted and counted.
 import type {Translate} from '#core'
 import {agencyColumn, rankedPositionLevels, type UnitDirectory} from '#modules/personnel'
-import type {ListColumn, ListSource} from '#services/lists'
+import type {FormerListSource, ListColumn} from '#services/lists'
 import {parseRatingBands} from '../../round/round.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
 import type {AppraisalScoreRow} from './scores.store.ts'
@@ -18,7 +18,7 @@ type ScoresRead = {
 export const appraisalScoresListSource = (
   {round, directory, readRows}: ScoresRead,
   t: Translate,
-): ListSource<AppraisalScoreRow> => ({
+): FormerListSource<AppraisalScoreRow> => ({
   columns: [
     {
       name: 'name',

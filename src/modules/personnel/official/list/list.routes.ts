@@ -17,7 +17,7 @@ import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {rosterBeforeFilters} from '../../roster/choice.ts'
 import {canReadRosterColumn} from '../../roster/columns.ts'
 import {canListOfficials} from '../../roster/roster.ts'
-import {readSavedLists} from '../../roster/saved-lists.ts'
+
 import {pickRosterParameters} from '../../roster/staff-list.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {asOfDatesToQueryParams, listAsOfDateProblems, parseAsOfDateParams} from '../moment/moment.page.ts'
@@ -185,7 +185,6 @@ async function pageOf(ctx: Ctx, deps: Deps) {
     pager: null,
     choose: choiceLink,
     quickFilters,
-    saved: can.count ? await readSavedLists(deps, reader) : [],
   })
 }
 

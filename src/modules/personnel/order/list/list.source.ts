@@ -1,7 +1,7 @@
 // The columns by which the list of orders can be sorted and counted.
 import {type Ability, canSome, type Reader, type Translate} from '#core'
 import {forbidden, pluckIds} from '#lib'
-import type {ListSource} from '#services/lists'
+import type {FormerListSource} from '#services/lists'
 import type {Ctx} from '#web'
 import {countOrderPeople} from '../order.store.ts'
 import {orderStates} from '../order.ts'
@@ -40,7 +40,7 @@ export const ordersSource = (
   ability: Ability,
   filter: OrderFilter,
   t: Translate,
-): ListSource<ListedOrder> => ({
+): FormerListSource<ListedOrder> => ({
   columns: [
     {name: 'subject', label: t('order.subject'), value: (row) => row.subject, sortOnly: true},
     {

@@ -20,7 +20,6 @@ import {buildFindingListItem, formatStateFilter} from './board.page.ts'
 import {buildFindingsListSource} from './board.source.ts'
 import {
   type FindingsBoardRow,
-  listBoardFindings,
   listBoardFindingsAmong,
   listInspectableAuditUnitIds,
   listUsedSeverities,
@@ -31,10 +30,8 @@ import {
   boardQueryParams,
   boardQuickFilters,
   boardSortOrders,
-  buildBoardCursor,
   findingDueSoonDays,
   findingsBoardFilterStates,
-  formatBoardCursor,
   parseBoardCursor,
   readBoardFilter,
 } from './board.ts'
@@ -138,7 +135,7 @@ async function openFindings(request: ApiRequest<typeof query>) {
   const reader = await requireFindingsReader(request)
   const {today, units, permitted} = reader
   const filter = readBoardFilter({...('changedSince' in request.query && {state: 'all'}), ...request.query})
-  const source = await buildFindingsListSource(db, request, units, filter, listBoardFindings)
+  const source = await buildFindingsListSource(db, request, units, filter)
   const readRows = (ids?: string[]) => listBoardFindingsAmong(db, {permitted, ids}, filter, today)
   const present = async (rows: readonly FindingsBoardRow[]) => ({items: await presentItems(request, reader, rows)})
 
@@ -148,16 +145,10 @@ async function openFindings(request: ApiRequest<typeof query>) {
 
   async function readPage() {
     const {after} = request.query
-    const from = parseBoardCursor(after)
-    const severities = await loadSeverityLevels(db, today)
-    const rows = await listBoardFindings(db, units, filter, {today, from, limit: apiPageSize + 1, severities})
-    const last = rows.length > apiPageSize ? rows[apiPageSize - 1] : undefined
+    const page = await source.readPage(after ? {after} : {}, apiPageSize)
     const isNarrowed = boardQueryParams(filter, 'order').length > 0
-    return {
-      rows: rows.slice(0, apiPageSize),
-      total: isNarrowed ? (from || last ? null : rows.length) : (await countOpenFindings(db, units, today)).all,
-      next: last ? {after: formatBoardCursor(buildBoardCursor(last, filter))} : null,
-    }
+    const narrowedTotal = after || page.next ? null : page.rows.length
+    return {...page, total: isNarrowed ? narrowedTotal : (await countOpenFindings(db, units, today)).all}
   }
 
   if (!reader.isAgency) return {source, readPage, readRows, present}

@@ -1,121 +1,51 @@
-// The columns by which the list of findings can be sorted and counted.
+// Reads the rows of the list of findings, for the page, the workbook and the API.
 import type {Reader} from '#core'
-import type {ListSource} from '#services/lists'
+import {type ListQuery, type ListSource, readPages} from '#services/lists'
 import type {PageViewerContext} from '#web'
-import {agenciesById} from '../../../agencies.ts'
-import {calculateFindingBalance} from '../balance.ts'
-import {loadFindingCategories} from '../category/category.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
+import {buildFindingColumns, type ListedFinding, longColumns, obligationColumns} from './board.columns.ts'
 import {loadFindingReplyAndTortLookup} from './board.obligations.ts'
-import {findingProgressBadge} from './board.page.ts'
-import type {FindingsBoardRow, listBoardFindings} from './board.store.ts'
-import {type BoardFilter, buildBoardCursor} from './board.ts'
+import {listBoardFindings, listBoardFindingsForExport} from './board.store.ts'
+import {type BoardFilter, buildBoardCursor, formatBoardCursor, parseBoardCursor} from './board.ts'
 
-/**
- * A row of the findings list. `outstanding` is the money still owed; it is loaded only when the list is sorted by that
- * amount or shown as grouped totals.
- */
-type Listed<Row> = Row & {outstanding?: number | null}
-
-/**
- * A function that loads one page of findings. The row type is generic, because the spreadsheet export needs more
- * columns than the web page.
- */
-type ReadPage<Row> = (...query: Parameters<typeof listBoardFindings>) => Promise<Row[]>
-
-/** The labels of `findingProgressBadge`, from issue to closure. */
-const progressLabelKeys = [
-  'finding.state.issued',
-  'finding.state.responded',
-  'finding.state.in-progress',
-  'followUp.state.done',
-  'followUp.state.verified',
-  'finding.state.closed',
-]
-
-export const findingsBatchSize = 1000
-
-/** Reads the findings that pass a filter in batches, in the order of the filter. */
-export async function* readFindingBatches<Row extends FindingsBoardRow>(
+/** @param withTexts whether the rows have their long texts even if no column that orders or groups them needs those */
+export async function buildFindingsListSource(
   db: Reader,
+  reader: PageViewerContext,
   units: readonly string[],
   filter: BoardFilter,
-  today: string,
-  readPage: ReadPage<Row>,
+  withTexts = false,
 ) {
+  const {ability, today} = reader
   const severities = await loadSeverityLevels(db, today)
-  for (let last: Row | undefined; ;) {
-    const from = last ? buildBoardCursor(last, filter) : null
-    const batch: Row[] = await readPage(db, units, filter, {today, from, limit: findingsBatchSize, severities})
-    yield batch
-    if (batch.length < findingsBatchSize) return
-    last = batch.at(-1)
-  }
-}
 
-export async function buildFindingsListSource<Row extends FindingsBoardRow>(
-  db: Reader,
-  {ability, today, t}: PageViewerContext,
-  units: readonly string[],
-  filter: BoardFilter,
-  readPage: ReadPage<Row>,
-): Promise<ListSource<Listed<Row>>> {
-  const agencies = await agenciesById(db)
-  async function withOutstanding(rows: Row[]): Promise<Listed<Row>[]> {
-    const owed = await loadFindingReplyAndTortLookup(db, ability, rows, today)
-    return rows.map((row) => {
-      const {outstanding} = calculateFindingBalance({...row, recovered: owed(row.id).tort?.recovered ?? null})
-      return {...row, outstanding}
-    })
+  const pagesOf = (isLong: boolean) => async (position: ListQuery, limit: number) => {
+    const query = {today, from: parseBoardCursor(position.after), limit: limit + 1, severities}
+    const rows: ListedFinding[] = await (isLong ? listBoardFindingsForExport : listBoardFindings)(
+      db,
+      units,
+      filter,
+      query,
+    )
+    const last = rows.length > limit ? rows[limit - 1] : undefined
+    return {rows: rows.slice(0, limit), next: last ? {after: formatBoardCursor(buildBoardCursor(last, filter))} : null}
   }
+
+  async function withDetails(rows: readonly ListedFinding[]): Promise<ListedFinding[]> {
+    const obligationsOf = await loadFindingReplyAndTortLookup(db, ability, rows, today)
+    return rows.map((row) => ({...row, ...obligationsOf(row.id)}))
+  }
+
   return {
-    columns: [
-      {name: 'title', label: t('followUp.column.title'), value: (row) => row.title, sortOnly: true},
-      {
-        name: 'agency',
-        label: t('followUp.column.agency'),
-        value: (row) => row.agencyId,
-        valueLabel: (id) => agencies.get(id)?.name ?? t('layout.none'),
-      },
-      {
-        name: 'severity',
-        label: t('followUp.column.severity'),
-        value: (row) => row.severity,
-        order: await loadSeverityLevels(db, today),
-      },
-      {
-        name: 'category',
-        label: t('followUp.column.category'),
-        value: (row) => row.category,
-        order: await loadFindingCategories(db, today),
-      },
-      {name: 'issuedOn', label: t('followUp.column.issuedOn'), kind: 'day', value: (row) => row.issuedOn},
-      {name: 'dueOn', label: t('followUp.column.dueOn'), kind: 'day', value: (row) => row.dueOn},
-      {
-        name: 'state',
-        label: t('followUp.column.state'),
-        value: (row) => findingProgressBadge(row, t).label,
-        order: progressLabelKeys.map((key) => t(key)),
-      },
-      {
-        name: 'from',
-        label: t('followUp.column.from'),
-        value: (row) => row.engagementTitle ?? t(`followUp.source.${row.source}`),
-      },
-      {
-        name: 'outstanding',
-        label: t('followUp.column.outstanding'),
-        kind: 'money',
-        value: (row) => row.outstanding ?? null,
-        sortOnly: true,
-        summed: true,
-      },
-    ],
-    async readAll(columnNames) {
-      const rows: Listed<Row>[] = []
-      for await (const batch of readFindingBatches(db, units, filter, today, readPage))
-        rows.push(...(columnNames.includes('outstanding') ? await withOutstanding(batch) : batch))
+    columns: await buildFindingColumns(db, reader),
+    readPage: pagesOf(withTexts),
+    withDetails,
+    async readAll(columnNames: string[]) {
+      const needs = (columns: string[]) => columnNames.some((name) => columns.includes(name))
+      const rows: ListedFinding[] = []
+      for await (const batch of readPages(pagesOf(withTexts || needs(longColumns))))
+        rows.push(...(needs(obligationColumns) ? await withDetails(batch) : batch))
       return rows
     },
-  }
+  } satisfies ListSource<ListedFinding>
 }

@@ -25,8 +25,6 @@ import {
   findingDueSoonDays,
 } from './board.ts'
 
-export const boardPageSize = 50
-
 const listColumns = {
   id: 'id',
   agencyId: 'agency_id',

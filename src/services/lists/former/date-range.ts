@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type Day, formatDay, type Lang, readThaiDate} from '#thai'
 import {formModel} from '#web'
-import type {ListColumn} from './list-column.ts'
+import type {ListColumn} from '../list-column.ts'
 
 type Query = Readonly<Record<string, string>>
 

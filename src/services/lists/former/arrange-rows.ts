@@ -1,7 +1,8 @@
 // Filters, sorts and groups the rows of a list in memory. The rows are already limited to those that the user may see.
+
+import {getRowGroupKey, isKnownGroupKey, type ListColumn, sortDistinctColumnValues} from '../list-column.ts'
 import {type ListSortGroupAndFilters, listSortAndGroupColumns} from './arrangement.ts'
 import {isWithinBound} from './date-range.ts'
-import {getRowGroupKey, hiddenValue, isKnownGroupKey, type ListColumn, sortDistinctColumnValues} from './list-column.ts'
 
 /** The columns and data source that a list provides, so that users can sort its rows or count them by group. */
 export type ListSource<Row> = {
@@ -43,7 +44,7 @@ export const listSummedColumns = <Row>({columns}: ListSource<Row>) => columns.fi
 export function sortRows<Row>(rows: readonly Row[], column: ListColumn<Row>, isDescending: boolean): Row[] {
   const byValue = Map.groupBy(rows, (row) => {
     const value = column.value(row)
-    return value === hiddenValue || value === '' ? null : value
+    return typeof value === 'symbol' || value === '' ? null : value
   })
   const values = sortDistinctColumnValues(
     column,

@@ -3,6 +3,8 @@
 import type {Translate} from '#core'
 import {createObjectCache, invalid} from '#lib'
 import {buildPager, type Ctx, markModelReusable, parseQueryParams, translatorFor, withQuery} from '#web'
+import {formatRowGroupLabel} from '../list-column.ts'
+import {hasRefusedFilters, refuseFiltersOnPage} from '../refused-filters.ts'
 import {type ListSource, readSortedFilteredRows} from './arrange-rows.ts'
 import {buildGroupCountsTable, buildSortAndGroupChips, buildSortAndGroupMenus} from './arrangement.page.ts'
 import {
@@ -12,9 +14,7 @@ import {
   toSortAndGroupParams,
   validateArrangement,
 } from './arrangement.ts'
-import {formatRowGroupLabel} from './list-column.ts'
 import {buildListPanels, findOpenPanel, panelParameter} from './panels.page.ts'
-import {hasRefusedFilters, refuseFiltersOnPage} from './refused-filters.ts'
 
 type Paging = {
   /** The number of rows on a page. Without it, all rows are on one page. */

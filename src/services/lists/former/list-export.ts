@@ -3,12 +3,12 @@
 import {type Deps, type NewEvent, translateGlossaryTermsToEnglish} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
 import {type Ctx, getPageViewerContext, type PageViewerContext, parseQueryParams, withQuery} from '#web'
+import {hiddenValue, type ListColumn} from '../list-column.ts'
+import {buildListExportEvent} from '../list-export.store.ts'
+import type {SpreadsheetExport} from '../sheet.ts'
 import type {ListSource} from './arrange-rows.ts'
 import {buildSortedOrGroupedExport} from './arranged-sheet.ts'
 import {parseListSortAndGrouping} from './arrangement.ts'
-import {hiddenValue, type ListColumn} from './list-column.ts'
-import {buildListExportEvent} from './list-export.store.ts'
-import type {SpreadsheetExport} from './sheet.ts'
 
 type ListExport<Row> = {
   /** The message key of the list's title, which names the file and its sheet. */
@@ -60,7 +60,8 @@ function toCell<Row>(column: ListColumn<Row>, row: Row, {lang, t}: PageViewerCon
   const value = column.value(row)
   if (value === hiddenValue) return t('list.hiddenValue')
   if (value === null || value === '') return null
-  if (column.exported) return column.exported(row)
+  if (column.text) return column.text(row)
+  if (typeof value === 'symbol') return null
   if (typeof value === 'number') return column.kind === 'money' ? value / 100 : value
   if (column.kind === 'day') return {date: value}
   const text = column.valueLabel?.(value) ?? value

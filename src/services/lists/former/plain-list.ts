@@ -18,12 +18,12 @@ import {
   readPageOffset,
   withQuery,
 } from '#web'
+import type {ListColumn} from '../list-column.ts'
+import {buildListExportEvent} from '../list-export.store.ts'
 import type {ListSource} from './arrange-rows.ts'
 import {applyListSortAndGrouping} from './arranged-list.ts'
 import {buildSortedOrGroupedExport} from './arranged-sheet.ts'
 import type {ListDefinition} from './list.routes.ts'
-import type {ListColumn} from './list-column.ts'
-import {buildListExportEvent} from './list-export.store.ts'
 
 /**
  * A column of a list built with `defineSimpleListPage`. The function `of` returns a row's cell value. If `isDay` is set, that

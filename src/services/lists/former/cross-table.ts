@@ -1,7 +1,7 @@
 // Counts rows by two columns as a table: the values of one go down the side, and those of the other across the top.
 import type {Translate} from '#core'
+import {formatRowGroupLabel, type ListColumn} from '../list-column.ts'
 import {countRowsByGroup, type ListSource, listSummedColumns, type RowGroupTotals} from './arrange-rows.ts'
-import {formatRowGroupLabel, type ListColumn} from './list-column.ts'
 
 /** With more values than this across the top, the table is turned if that makes it narrower. */
 const maxValuesAcross = 8

@@ -2,10 +2,10 @@
 import type {Translate} from '#core'
 import {formatWithCommas} from '#thai'
 import {withQuery} from '#web'
+import {formatRowGroupLabel, formatSum, type ListColumn} from '../list-column.ts'
 import {countRowsByGroup, type ListSource, listSummedColumns, type RowGroupTotals} from './arrange-rows.ts'
 import {type ListSortGroupAndFilters, maxGroupByColumns} from './arrangement.ts'
 import {crossTableExportQuery, crossTabulate, formatCrossTableLabel, totalKey} from './cross-table.ts'
-import {formatRowGroupLabel, formatSum, type ListColumn} from './list-column.ts'
 
 /**
  * The context for rendering a sorted or counted list. `linkTo` returns the URL of the list's first page with part of

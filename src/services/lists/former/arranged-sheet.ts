@@ -3,6 +3,8 @@
 import {type Translate, translator} from '#core'
 import {invalid} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
+import {formatRowGroupLabel, type ListColumn} from '../list-column.ts'
+import type {SpreadsheetExport, SpreadsheetExportParams} from '../sheet.ts'
 import {
   countRowsByGroup,
   type ListSource,
@@ -12,8 +14,6 @@ import {
 } from './arrange-rows.ts'
 import {parseListSortAndGrouping, validateArrangement} from './arrangement.ts'
 import {crossTableExportQuery, crossTabulate, formatCrossTableLabel} from './cross-table.ts'
-import {formatRowGroupLabel, type ListColumn} from './list-column.ts'
-import type {SpreadsheetExport, SpreadsheetExportParams} from './sheet.ts'
 
 /**
  * Builds a list's export with the sorting or grouping that the user chose on the page. `build` creates the sheet from

@@ -1,0 +1,145 @@
+// The columns of the list of findings.
+import {type Reader, translateGlossaryTermsToEnglish} from '#core'
+import {unitColumn, unitDirectory} from '#modules/personnel'
+import {type ListColumn, notApplicable} from '#services/lists'
+import {daysBetween} from '#thai'
+import type {PageViewerContext} from '#web'
+import {calculateFindingBalance} from '../balance.ts'
+import {loadFindingCategories} from '../category/category.store.ts'
+import {awaitsCorrectiveAction} from '../follow-up/follow-up.ts'
+import {buildExternalReplyBadge, externalReplyDueOn} from '../others/others.ts'
+import {loadSeverityLevels, severityBadge} from '../severity.ts'
+import {describeTortCaseStatus, type FindingReplyAndTortLookup, getAssessedTortDebt} from './board.obligations.ts'
+import {
+  describeFindingAge,
+  describeFindingDeadline,
+  findingProgressBadge,
+  findingProgressLabels,
+  getFindingProgress,
+} from './board.page.ts'
+import type {ExportedFinding, FindingsBoardRow} from './board.store.ts'
+
+/** The texts of a finding are read only for `longColumns`, and its reply and tort case only for `obligationColumns`. */
+export type ListedFinding = FindingsBoardRow & Partial<ExportedFinding> & Partial<ReturnType<FindingReplyAndTortLookup>>
+
+export const longColumns = ['respondedOn', 'lastFollowedUpOn', 'receivedOn', 'conditionFound', 'recommendation']
+
+export const obligationColumns = [
+  'replyLetter',
+  'replySentOn',
+  'tortNext',
+  'tortDueOn',
+  'tortRecovered',
+  'tortOutstanding',
+  'outstanding',
+]
+
+type Column = ListColumn<ListedFinding>
+
+const outstandingOf = (row: ListedFinding) =>
+  calculateFindingBalance({...row, recovered: row.tort?.recovered ?? null}).outstanding
+
+export async function buildFindingColumns(db: Reader, {today, lang, t}: PageViewerContext): Promise<Column[]> {
+  const directory = await unitDirectory(db)
+  const severities = await loadSeverityLevels(db, today)
+  const named = (name: string) => ({name, label: t(`followUp.column.${name}`)})
+  const text = (name: string, value: Column['value']): Column => ({...named(name), value, sortOnly: true})
+  const day = (name: string, value: Column['value']): Column => ({...named(name), kind: 'day', value})
+  const money = (name: string, amount: (row: ListedFinding) => number | null | undefined): Column => ({
+    ...named(name),
+    kind: 'money',
+    value: (row) => amount(row) ?? notApplicable,
+  })
+  const inEnglish = (name: string, value: (row: ListedFinding) => string | null | undefined): Column[] =>
+    lang === 'en' ? [text(`${name}InEnglish`, (row) => translateGlossaryTermsToEnglish(value(row) ?? ''))] : []
+
+  function listStateRemarks(row: ListedFinding) {
+    const reply = buildExternalReplyBadge(row, row.reply, today, t)
+    const tort = row.tort && describeTortCaseStatus(row.tort, today, t)
+    return [
+      row.percent !== null && t('followUp.percentDone', {percent: row.percent}),
+      row.extensionAskedOn && t('followUp.what.extension'),
+      reply && {text: reply.label, tone: reply.late ? 'attention' : null},
+      tort && {text: [tort.words, tort.money].filter(Boolean).join(' · '), tone: tort.late ? 'attention' : null},
+    ]
+  }
+
+  // The order is that of the workbook, in which programs find the columns by their places.
+  return [
+    {
+      ...unitColumn(directory, t, {...named('agency'), unitOf: (row: ListedFinding) => row.agencyId}),
+      remarks: (row) => [
+        Boolean(outstandingOf(row)) && t('others.board.outstanding', {amount: outstandingOf(row) ?? 0}),
+      ],
+    },
+    text('title', (row) => row.title),
+    {...named('from'), value: (row) => row.engagementTitle ?? t(`followUp.source.${row.source}`), under: 'title'},
+    {...text('letter', (row) => row.sourceLetter), under: 'title'},
+    {
+      ...named('severity'),
+      value: (row) => row.severity,
+      order: severities,
+      tone: (row) => severityBadge(row, severities).tone,
+      width: 'nowrap',
+    },
+    {
+      ...named('state'),
+      value: getFindingProgress,
+      valueLabel: (progress) =>
+        Object.hasOwn(findingProgressLabels, progress) ? t(findingProgressLabels[progress] ?? '') : progress,
+      order: Object.keys(findingProgressLabels),
+      tone: (row) => findingProgressBadge(row, t).tone,
+      remarks: listStateRemarks,
+    },
+    {...day('issuedOn', (row) => row.issuedOn), remarks: (row) => [describeFindingAge(row, today, t)]},
+    day('respondedOn', (row) => row.respondedOn ?? null),
+    {
+      ...day('dueOn', (row) => row.dueOn),
+      remarks(row) {
+        const {words, late} = describeFindingDeadline(row, today, t)
+        return [words && {text: words, tone: late ? 'attention' : null}]
+      },
+    },
+    {...named('percent'), kind: 'number', value: (row) => row.percent, sortOnly: true, averagedOnly: true},
+    day('lastFollowedUpOn', (row) => row.lastFollowedUpOn ?? null),
+    money('toReturn', (row) => row.toReturn),
+    money('returned', (row) => row.returned),
+    day('closedOn', (row) => row.closedOn ?? notApplicable),
+    {...day('receivedOn', (row) => row.receivedOn ?? notApplicable), sortOnly: true},
+    {...day('replyDueOn', (row) => externalReplyDueOn(row) ?? notApplicable), sortOnly: true},
+    text('replyLetter', (row) => row.reply?.letter ?? notApplicable),
+    {...day('replySentOn', (row) => row.reply?.sentOn ?? notApplicable), sortOnly: true},
+    money('damage', (row) => row.damage),
+    text('tortNext', ({tort}) =>
+      tort ? t(tort.next ? `tort.next.${tort.next}` : 'tort.state.closed') : notApplicable,
+    ),
+    {...day('tortDueOn', (row) => row.tort?.due?.on ?? notApplicable), sortOnly: true},
+    money('tortRecovered', (row) => row.tort?.recovered),
+    money('tortOutstanding', ({tort}) => tort && getAssessedTortDebt(tort)),
+    {...money('outstanding', outstandingOf), summed: true},
+    text('conditionFound', (row) => [row.conditionFound, row.ownCondition].filter(Boolean).join('\n')),
+    text('recommendation', (row) => row.recommendation ?? null),
+    ...inEnglish('agency', (row) => directory.get(row.agencyId)?.label),
+    ...inEnglish('severity', (row) => row.severity),
+    {...named('category'), value: (row) => row.category, order: await loadFindingCategories(db, today), under: 'title'},
+    ...inEnglish('category', (row) => row.category),
+    {
+      ...named('daysOpen'),
+      kind: 'number',
+      value: (row) => row.issuedOn && daysBetween(row.issuedOn, row.closedOn ?? today),
+      sortOnly: true,
+      averagedOnly: true,
+      bands: [31, 91, 181, 366],
+    },
+    {
+      ...named('daysOverdue'),
+      kind: 'number',
+      value: (row) =>
+        row.dueOn && row.dueOn < today && awaitsCorrectiveAction(row) ? daysBetween(row.dueOn, today) : notApplicable,
+      notApplicableLabel: t('followUp.board.notOverdue'),
+      sortOnly: true,
+      averagedOnly: true,
+      bands: [31, 91, 181, 366],
+    },
+  ]
+}

@@ -1,0 +1,152 @@
+// The list of the province's findings, the most urgent first.
+import {can, canSome} from '#core'
+import {forbidden} from '#lib'
+import {defineList, type ListFilter, type ListRequest} from '#services/lists'
+import {formatWithCommas} from '#thai'
+import {buildTranslatedOptions, toUntranslatedOptions} from '#web'
+import {agenciesById, agencyOptions, listAuditableAgencies} from '../../../agencies.ts'
+import {countOpenTorts} from '../../tort/tort.store.ts'
+import {tortsPath} from '../../tort/tort.ts'
+import {listCurrentAndUsedCategories} from '../category/category.store.ts'
+import {findingPath, findingsPath} from '../finding.ts'
+import {countExternalRepliesDue} from '../others/others.store.ts'
+import {loadSeverityLevels} from '../severity.ts'
+import {buildOverdueAgenciesCards, findingsCard} from './board.cards.ts'
+import type {ListedFinding} from './board.columns.ts'
+import {countOpenFindings, type FindingCounts} from './board.counts.store.ts'
+import {formatStateFilter} from './board.page.ts'
+import {buildFindingsListSource} from './board.source.ts'
+import {listInspectableAuditUnitIds} from './board.store.ts'
+import {
+  type BoardFilter,
+  boardQueryParams,
+  boardQuickFilters,
+  exportFindingsJob,
+  findingDueSoonDays,
+  findingsBoardFilterStates,
+  findingsBoardPath,
+  readBoardFilter,
+} from './board.ts'
+
+async function loadFilters({deps: {db}, today, t}: ListRequest, filter: BoardFilter): Promise<ListFilter[]> {
+  const severities = await loadSeverityLevels(db, today)
+  const categories = await listCurrentAndUsedCategories(db, today)
+  return [
+    {name: 'agency', label: 'audit.agency', options: agencyOptions(await listAuditableAgencies(db), filter.agency)},
+    {name: 'severity', label: 'followUp.severityLabel', options: toUntranslatedOptions(severities)},
+    {name: 'category', label: 'finding.field.category', options: toUntranslatedOptions(categories)},
+    {
+      name: 'state',
+      label: 'followUp.stateLabel',
+      options: findingsBoardFilterStates.map((value) => ({value, label: formatStateFilter(value, t)})),
+      // A reply can still be due after the finding was closed.
+      ...(filter.what !== 'reply' && {blank: 'followUp.board.open'}),
+    },
+    {
+      name: 'what',
+      label: 'followUp.board.waitsFor',
+      options: boardQuickFilters.map((value) => ({
+        value,
+        label: t(`followUp.what.${value}`, {days: findingDueSoonDays}),
+      })),
+    },
+    {
+      name: 'origin',
+      label: 'followUp.originLabel',
+      options: buildTranslatedOptions(['own', 'others'], 'followUp.origin', t),
+    },
+  ]
+}
+
+/** Lists the kinds of work that are waiting, each with its number of findings. */
+async function loadQuickFilters({deps: {db}, ability, today, t}: ListRequest, counts: FindingCounts) {
+  const replies = await countExternalRepliesDue(db, ability, today)
+  return [
+    ...boardQuickFilters.map((what) => ({
+      label: t(`followUp.what.${what}`, {days: findingDueSoonDays}),
+      count: what === 'reply' ? replies.all : counts[what],
+      href: findingsBoardPath([['what', what]]),
+    })),
+    {label: t('tort.many'), count: await countOpenTorts(db, ability), href: tortsPath},
+  ].flatMap(({count, ...link}) => (count > 0 ? {...link, value: formatWithCommas(count)} : []))
+}
+
+async function loadPageParts(request: ListRequest, units: string[], filter: BoardFilter, isPlain: boolean) {
+  const {deps, ability, today, t} = request
+  const counts = await countOpenFindings(deps.db, units, today)
+  const canRecord = can(ability, 'draft', 'Finding', {unitId: units[0] ?? ''})
+  const coversOpen = !filter.state && !filter.what
+  // A reader who filters or pages wants the rows, and not the charts of all open findings.
+  const cards = isPlain
+    ? [await findingsCard(deps, units, request), ...buildOverdueAgenciesCards(counts, await agenciesById(deps.db), t)]
+    : []
+  return {
+    lead: isPlain
+      ? t('followUp.board.lead', {count: counts.all, overdue: counts.overdue})
+      : coversOpen
+        ? t('followUp.board.coversOpen')
+        : null,
+    add: canRecord && {label: t('followUp.otherForm.title'), href: `${findingsPath}/others/new`},
+    links: [
+      {label: t('followUpRound.many'), href: `${findingsPath}/rounds`},
+      {label: t('followUp.report.title'), href: `${findingsPath}/report`},
+      canRecord && {label: t('auditPaper.findings.title'), href: `${findingsPath}/import`},
+    ],
+    quickFilters: await loadQuickFilters(request, counts),
+    empty: {why: t('followUp.board.none')},
+    slots: {cards},
+  }
+}
+
+export const findingList = defineList<ListedFinding>({
+  path: findingsPath,
+  title: 'engagement.tab.findings',
+  allows: (ability) => canSome(ability, 'inspect', 'Finding'),
+  isGrouped: true,
+  exports: {job: exportFindingsJob},
+  view: 'audit/follow-up/board',
+  area: 'audit',
+  reports: [
+    {title: 'followUp.reports.openByAge', query: {countBy: 'agency,daysOpen:band'}, keywords: 'ค้าง อายุ aging'},
+    {
+      title: 'followUp.reports.overdue',
+      query: {what: 'overdue', countBy: 'agency,daysOverdue:band'},
+      keywords: 'ล่าช้า late',
+    },
+    {
+      title: 'followUp.reports.owed',
+      query: {state: 'all', 'from.outstanding': '0.01', countBy: 'agency', measure: 'sum:outstanding'},
+      keywords: 'เรียกเงินคืน หนี้ debt',
+    },
+    {title: 'followUp.reports.byCategory', query: {state: 'all', countBy: 'category,issuedOn'}},
+  ],
+  async open(request) {
+    const {deps, ability, query, today, purpose} = request
+    const units = await listInspectableAuditUnitIds(deps.db, ability)
+    const [unitId] = units
+    if (unitId === undefined) throw forbidden()
+    const filter = readBoardFilter(query)
+    const withTexts = purpose === 'export' || Object.keys(query).some((name) => /^(columns|show\.)/.test(name))
+    const source = await buildFindingsListSource(deps.db, request, units, filter, withTexts)
+    const isWhole = boardQueryParams(filter, 'order').length === 0
+    return {
+      ...source,
+      readPage: async (position, limit) => ({
+        ...(await source.readPage(position, limit)),
+        total: isWhole ? (await countOpenFindings(deps.db, units, today)).all : null,
+      }),
+      shown: ['title', 'from', 'letter', 'category', 'agency', 'severity', 'issuedOn', 'dueOn', 'state'],
+      href: ({id}) => findingPath(id),
+      filters: () => loadFilters(request, filter),
+      page: ({isPlain}) => loadPageParts(request, units, filter, isPlain),
+      keepsStoredValues: true,
+      exportEvents: ({rows}) => ({
+        type: 'audit.findings.exported',
+        subject: 'Unit',
+        subjectId: unitId,
+        unitId,
+        after: {rows: rows.length, ...Object.fromEntries(boardQueryParams(filter))},
+      }),
+    }
+  },
+})

@@ -1,0 +1,137 @@
+// Counts, adds up and averages rows by one or two dimensions.
+import type {Day} from '#thai'
+import type {Arrangement, Measure} from './arrangement.ts'
+import {type Dimension, listPeriodsBetween} from './dimensions.ts'
+import type {ListSource} from './list.ts'
+import {getRowGroupKey, isKnownGroupKey, notApplicable, sortDistinctColumnValues} from './list-column.ts'
+import {isOpenPeriod} from './periods.ts'
+
+/** A sum or an average. `missing` counts the values that it lacks, and `value` is null if it has none. */
+export type Figure = {value: number | null; missing: number}
+
+/** The number of records in a group, and a figure for each measure. */
+export type Totals = {count: number; figures: Figure[]}
+
+type RecordKey<Row> = Pick<ListSource<Row>, 'recordIdOf'>
+
+function calculateFigure<Row>(rows: readonly Row[], {column, isAverage}: Measure<Row>, source: RecordKey<Row>): Figure {
+  const {recordIdOf} = source
+  const byRecord = new Map<string, number>()
+  const lacking = new Set<string>()
+  let [sum, known, missing] = [0, 0, 0]
+  for (const row of rows) {
+    const value = column.value(row)
+    if (value === notApplicable) continue
+    const id = recordIdOf?.(row)
+    if (typeof value !== 'number') missing = id === undefined ? missing + 1 : lacking.add(id).size
+    else if (id === undefined) [sum, known] = [sum + value, known + 1]
+    else if (column.summedOncePerRecord) byRecord.set(id, Math.max(value, byRecord.get(id) ?? value))
+    else byRecord.set(id, value + (byRecord.get(id) ?? 0))
+  }
+  for (const value of byRecord.values()) [sum, known] = [sum + value, known + 1]
+  if (known === 0) return {value: isAverage || missing > 0 ? null : 0, missing}
+  // Money is kept in whole satang. Other figures lose only the noise of binary fractions, unless they are averages.
+  const scale = column.kind === 'money' ? 1 : isAverage ? 100 : 1e6
+  return {value: Math.round((isAverage ? sum / known : sum) * scale) / scale, missing}
+}
+
+export const calculateTotals = <Row>(
+  rows: readonly Row[],
+  measures: readonly Measure<Row>[],
+  source: RecordKey<Row>,
+): Totals => ({
+  count: source.recordIdOf ? new Set(rows.map(source.recordIdOf)).size : rows.length,
+  figures: measures.map((measure) => calculateFigure(rows, measure, source)),
+})
+
+/** The measures of a table: the chosen one, or else the sums that the list always shows. */
+export const listTableMeasures = <Row>({columns}: ListSource<Row>, {measure}: Arrangement<Row>): Measure<Row>[] =>
+  measure ? [measure] : columns.filter(({summed}) => summed).map((column) => ({column, isAverage: false}))
+
+/**
+ * Lists the periods without rows, because a quarter in which nothing happened is part of the answer. They run over the
+ * filtered range up to today, or else from the first row to the last.
+ */
+function listEmptyPeriods<Row>(
+  {column, periodOf}: Dimension<Row>,
+  rows: readonly Row[],
+  {ranges, selections}: Arrangement<Row>,
+  today: Day,
+): string[] {
+  if (!periodOf || selections.some(({dimension}) => dimension.column === column)) return []
+  const range = ranges.find((each) => each.column === column && !(each.period && isOpenPeriod(each.period)))
+  let [first, last] = [range?.from, range?.to && (String(range.to) < today ? range.to : today)] as (Day | null)[]
+  for (const row of rows) {
+    const day = column.value(row)
+    if (typeof day !== 'string' || day === '') continue
+    if (!first || day < first) first = day
+    if (!last || day > last) last = day
+  }
+  return first && last ? listPeriodsBetween(periodOf, first, last) : []
+}
+
+/** With more values than this across the top, the table is turned if that makes it narrower. */
+const maxValuesAcross = 8
+
+/** One side of a table. */
+export type Axis<Row> = {dimension: Dimension<Row>; keys: string[]}
+
+export type Summary<Row> = {
+  measures: Measure<Row>[]
+  /** In the order of `countBy`. */
+  axes: Axis<Row>[]
+  down: Axis<Row>
+  across: Axis<Row> | null
+  /** Returns the totals of the rows with these keys, which are in the order of `countBy`. Null stands for all keys. */
+  totalsAt(first: string | null, second?: string | null): Totals
+  /** Returns the totals of a cell as the table is laid out. */
+  cellAt(down: string | null, across?: string | null): Totals
+}
+
+/** Totals are calculated from the rows and not added up from the cells, because one record can be in several cells. */
+export function summarise<Row>(
+  source: ListSource<Row>,
+  rows: readonly Row[],
+  arrangement: Arrangement<Row>,
+  today: Day,
+): Summary<Row> | null {
+  const measures = listTableMeasures(source, arrangement)
+  const groupBy = (some: readonly Row[], dimension: Dimension<Row>) =>
+    Map.groupBy(some, (row) => getRowGroupKey(dimension, row))
+
+  const axes = arrangement.countBy.map((dimension) => {
+    const groups = groupBy(rows, dimension)
+    const totals = new Map(groups.entries().map(([key, own]) => [key, calculateTotals(own, measures, source)]))
+    const known = [...groups.keys().filter(isKnownGroupKey), ...listEmptyPeriods(dimension, rows, arrangement, today)]
+    const keys = dimension.periodOf ? [...new Set(known)].sort() : sortDistinctColumnValues(dimension, known)
+    const size = (key: string) =>
+      (arrangement.measure ? totals.get(key)?.figures[0]?.value : totals.get(key)?.count) ?? Number.MIN_SAFE_INTEGER
+    // Values without an order of their own, such as agencies, are listed with the largest group first.
+    if (!dimension.kind && !dimension.order && !dimension.periodOf) keys.sort((one, other) => size(other) - size(one))
+    return {dimension, groups, totals, keys: [...keys, ...groups.keys().filter((key) => !isKnownGroupKey(key))]}
+  })
+  const [first, second = null] = axes
+  if (!first) return null
+
+  const total = calculateTotals(rows, measures, source)
+  const nothing = calculateTotals([], measures, source)
+  const subgroups = new Map<string, Map<string, Row[]>>()
+  const totalsAt: Summary<Row>['totalsAt'] = (firstKey, secondKey = null) => {
+    if (firstKey === null) return secondKey === null ? total : (second?.totals.get(secondKey) ?? nothing)
+    if (secondKey === null || !second) return first.totals.get(firstKey) ?? nothing
+    const own = subgroups
+      .getOrInsertComputed(firstKey, () => groupBy(first.groups.get(firstKey) ?? [], second.dimension))
+      .get(secondKey)
+    return own ? calculateTotals(own, measures, source) : nothing
+  }
+  if (second && second.keys.length > Math.max(maxValuesAcross, first.keys.length))
+    return {
+      measures,
+      axes,
+      down: second,
+      across: first,
+      totalsAt,
+      cellAt: (down, across = null) => totalsAt(across, down),
+    }
+  return {measures, axes, down: first, across: second, totalsAt, cellAt: totalsAt}
+}

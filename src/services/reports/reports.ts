@@ -1,0 +1,33 @@
+import {type Caller, type Deps, listEnabledModules} from '#core'
+import {type List, readyReportPath, reportsPath} from '#services/lists'
+import type {SearchablePage} from '#services/search'
+
+/** Loads the lists that the page of reports offers to a reader. */
+export async function loadReportedLists(deps: Deps, caller: Pick<Caller, 'ability' | 'actor'>): Promise<List[]> {
+  const lists = await Promise.all(listEnabledModules(deps, caller).map((module) => module.lists?.() ?? []))
+  return lists.flat().filter((list) => list.area && list.allows(caller.ability, caller.actor))
+}
+
+export const listAllowedReports = (list: List, {ability, actor}: Pick<Caller, 'ability' | 'actor'>) =>
+  (list.reports ?? []).filter((report) => report.allows?.(ability, actor) ?? true)
+
+/** Leads to a ready report by its name, so that an address that is kept still has today's parameters. */
+export const namedReportPath = (title: string): string => `${reportsPath}/ready/${title}`
+
+export async function findReadyReportPath(deps: Deps, caller: Caller, title: string): Promise<string | undefined> {
+  for (const list of await loadReportedLists(deps, caller)) {
+    const report = listAllowedReports(list, caller).find((each) => each.title === title)
+    if (report) return readyReportPath(list, report, deps.clock.today())
+  }
+  return undefined
+}
+
+export const listSearchableReports = async (deps: Deps, caller: Caller): Promise<SearchablePage[]> =>
+  (await loadReportedLists(deps, caller)).flatMap((list) =>
+    listAllowedReports(list, caller).map(({title, keywords = ''}) => ({
+      label: title,
+      href: namedReportPath(title),
+      keywords: `${keywords} รายงาน report`,
+      shows: () => true,
+    })),
+  )

@@ -1,0 +1,79 @@
+// Compares the ready reports with answers that are calculated from the tables, without the code of the lists.
+import type {ExecutionContext} from 'ava'
+import type {Deps, Module} from '#core'
+import {readyReportPath} from '#services/lists'
+import type {Day} from '#thai'
+import type {Client} from '../app.ts'
+import {readAllRows} from '../pages/list-rows.ts'
+import {signedInClient} from '../people.ts'
+
+/**
+ * The figure of each cell that has rows, under its keys in the order of `countBy`, joined by `|`. The figure is the
+ * report's measure (money in satang; null if unknown), or else the count. A report of rows gives their ids instead.
+ */
+export type Answer = Record<string, number | null> | string[]
+
+/** The independent calculations, by the title of their report. `account` sees all the records that they cover. */
+export type ExpectedReports = Record<string, {account: string; calculate(db: Deps['db'], today: Day): Promise<Answer>}>
+
+/** Counts rows by their keys, or adds up `amountOf`. A null key is one that is not recorded. */
+export function tally<Row>(
+  rows: readonly Row[],
+  keysOf: (row: Row) => readonly (string | number | null)[],
+  amountOf: (row: Row) => number | null = () => 1,
+): Record<string, number | null> {
+  const sums: Record<string, number | null> = {}
+  for (const row of rows) {
+    const key = keysOf(row)
+      .map((each) => each ?? '(none)')
+      .join('|')
+    const amount = amountOf(row)
+    sums[key] = amount === null ? (sums[key] ?? null) : Math.round(((sums[key] ?? 0) + Number(amount)) * 1e6) / 1e6
+  }
+  return sums
+}
+
+export const fiscalYear = (day: Day): number => Number(day.slice(0, 4)) + (day.slice(5, 7) >= '10' ? 544 : 543)
+
+export const fiscalQuarter = (day: Day): string =>
+  `${fiscalYear(day)}-${Math.floor(((Number(day.slice(5, 7)) + 2) % 12) / 3) + 1}`
+
+export const dayCount = (from: Day, to: Day): number => (Date.parse(to) - Date.parse(from)) / 86_400_000
+
+export const band = (value: number, firsts: number[]) => firsts.findLast((first) => value >= first) ?? 'below'
+
+type Cell = {href: string | null; value: number | null}
+
+async function readAnswer(client: Client, href: string): Promise<Answer> {
+  const parameters = new URL(href, 'http://x').searchParams
+  const countBy = parameters.get('countBy')?.split(',')
+  if (!countBy) return (await readAllRows(client, href)).sort()
+  const {summary} = (await client.getJson(href)).json()
+  const cells: Cell[] = (summary?.lines ?? []).flatMap(({cells}: {cells: Cell[]}) =>
+    summary.isCross ? cells.slice(0, -1) : cells[parameters.has('measure') ? 1 : 0],
+  )
+  const keysOf = (rows: string) => countBy.map((name) => new URL(rows, 'http://x').searchParams.get(`is.${name}`))
+  return Object.fromEntries(cells.flatMap(({href, value}) => (href ? [[keysOf(href).join('|'), value]] : [])))
+}
+
+/** Checks every ready report of a module. Returns the titles of those whose answer is empty. */
+export async function checkReadyReports(t: ExecutionContext, deps: Deps, nobody: Client, module: Module) {
+  const reports = ((await module.lists?.()) ?? []).flatMap((list) =>
+    (list.reports ?? []).map((report) => ({list, report})),
+  )
+  const expected: ExpectedReports = reports.length > 0 ? (await import(`./${module.name}.ts`)).expectedReports : {}
+  t.deepEqual(Object.keys(expected).sort(), reports.map(({report}) => report.title).sort())
+  const today = deps.clock.today()
+  const empty: string[] = []
+  for (const {list, report} of reports) {
+    const own = expected[report.title]
+    if (!own) continue
+    const client = await signedInClient(deps, nobody, own.account)
+    const href = readyReportPath(list, report, today)
+    t.is((await client.get(href)).status, 200, href)
+    const answer = await own.calculate(deps.db, today)
+    t.deepEqual(await readAnswer(client, href), Array.isArray(answer) ? answer.toSorted() : answer, report.title)
+    if (Object.keys(answer).length === 0) empty.push(report.title)
+  }
+  return empty
+}
