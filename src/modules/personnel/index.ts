@@ -253,6 +253,7 @@ export const personnel: Module = {
   ties: loadOwnDeparture,
   scopes,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   records: {
     ...personnelRecordKinds,
     ...personnelEntryRecordKinds,

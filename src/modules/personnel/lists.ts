@@ -1,0 +1,3 @@
+import type {List} from '#services/lists'
+
+export const lists: List[] = []
