@@ -26,7 +26,7 @@ function describeAbsentValue<Row>(column: ListColumn<Row>, row: Row, t: Translat
   return value === notApplicable ? (column.notApplicableLabel ?? '–') : (column.unrecordedLabel ?? t('layout.none'))
 }
 
-type Line = {text: string; tone: string | null}
+type Line = {text: string; tone: string | null; isSecondLine?: true}
 const noLines: Line[] = []
 
 const listRemarks = <Row>(column: ListColumn<Row>, row: Row): Line[] =>
@@ -44,7 +44,7 @@ function listSecondLines<Row>(columns: readonly ListColumn<Row>[], row: Row, lan
     const text = formatCellData(column, data, lang)
     return column.kind && !column.text && !column.format ? `${column.label} ${text}` : text
   })
-  return texts.length > 0 ? [{text: texts.join(' · '), tone: null}] : noLines
+  return texts.length > 0 ? [{text: texts.join(' · '), tone: null, isSecondLine: true}] : noLines
 }
 
 /** Builds the model of `lists/_cell`. `under` are the columns that are shown as its second line. */

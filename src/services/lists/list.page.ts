@@ -12,6 +12,7 @@ import {
   buildMeasureMenu,
   buildSummaryTable,
   formatMeasureLabel,
+  listCutNotes,
   listRowTotals,
   listSummaryNotes,
 } from './summary.page.ts'
@@ -222,6 +223,7 @@ export async function buildListPage<Row>(view: ListView<Row>) {
     notes: [
       ...(summary || query.print ? listDefaultConditions(view, filters) : []),
       ...(summary && arranged ? listSummaryNotes(view, summary, arranged) : []),
+      ...(summary ? listCutNotes(summary, t) : []),
       ...(source.notes ?? []),
     ],
     includeUncounted: summary && arranged?.leftOut ? view.linkTo({uncounted: 'with'}) : null,

@@ -55,6 +55,15 @@ export function buildMeasureMenu<Row>({source, arrangement: {measure}, linkTo, r
   return measures.length > 0 ? {label: t('list.figure', {figure: formatMeasureLabel(measure, t)}), items} : null
 }
 
+/** A page shows at most this part of a table. The totals and the workbook cover all of it. */
+const maxLines = 500
+const maxColumns = 40
+
+export const listCutNotes = <Row>({down, across}: Summary<Row>, t: Translate): string[] =>
+  down.keys.length > maxLines || (across?.keys.length ?? 0) > maxColumns
+    ? [t('list.tableCut', {lines: maxLines, columns: maxColumns})]
+    : []
+
 export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row>, arranged: ArrangedRows<Row>) {
   const {arrangement, linkTo} = view
   const {t} = view.request
@@ -77,8 +86,9 @@ export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row
     return {label, href, value: figure.value, text: formatFigure(measure, figure, t), lacks}
   }
 
+  const acrossKeys = across?.keys.slice(0, maxColumns) ?? []
   const headings = across
-    ? [...across.keys, null].map((key) => formatKeyLabel(across, key, t))
+    ? [...acrossKeys, null].map((key) => formatKeyLabel(across, key, t))
     : [null, ...measures].map((measure) => formatMeasureLabel(measure, t))
 
   function buildLine(key: string | null) {
@@ -86,7 +96,7 @@ export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row
     const href = linkToRows(key, null, totals)
     const cells = headings.map((heading, index) => {
       if (!across) return buildCell(heading, totals, index - 1, href)
-      const acrossKey = across.keys[index] ?? null
+      const acrossKey = acrossKeys[index] ?? null
       const own = summary.cellAt(key, acrossKey)
       return buildCell(heading, own, 0, linkToRows(key, acrossKey, own))
     })
@@ -98,7 +108,7 @@ export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row
     heading: down.dimension.label,
     isCross: across !== null,
     headings,
-    lines: down.keys.map(buildLine),
+    lines: down.keys.slice(0, maxLines).map(buildLine),
     total: buildLine(null),
   }
 }
