@@ -22,7 +22,15 @@ export {
   type Report,
   reportAreas,
 } from './list.ts'
-export {type ColumnValue, hiddenValue, type ListColumn, notApplicable, toPlainNumber} from './list-column.ts'
+export {
+  type ColumnValue,
+  hiddenValue,
+  instantValues,
+  type ListColumn,
+  notApplicable,
+  toPlainNumber,
+  translatedCodes,
+} from './list-column.ts'
 export {buildListRequest, openListView, readPages} from './list-view.ts'
 export {hasRefusedFilters, refuseFiltersOnPage} from './refused-filters.ts'
 export {readyReportPath, reportsPath, savedViewPath, savedViews, saveViewPath} from './saved-view.ts'

@@ -1,6 +1,6 @@
 // The column of a list. One declaration gives its cell, sorting, filter, groups, totals, export and field in the API.
 import type {Translate} from '#core'
-import {fiscalYearOf, formatBaht, formatNumber, sortInThaiOrder} from '#thai'
+import {bangkokDay, fiscalYearOf, formatBaht, formatInstant, formatNumber, type Lang, sortInThaiOrder} from '#thai'
 
 /** Stands for a value that this reader may not see. */
 export const hiddenValue = Symbol('hidden')
@@ -70,6 +70,19 @@ export type ListColumn<Row> = {
   /** If true, a total takes only the highest value among the rows of one record. See `ListSource.recordIdOf`. */
   summedOncePerRecord?: boolean
 }
+
+/** The order and labels of a column of codes whose messages are `<prefix>.<code>`. An address can hold any other code. */
+export const translatedCodes = (codes: readonly string[], prefix: string, t: Translate) => ({
+  order: codes,
+  valueLabel: (code: string) => (codes.includes(code) ? t(`${prefix}.${code}`) : code),
+})
+
+/** The values of a column of instants. They are shown with their time, and sorted, filtered and grouped by their day. */
+export const instantValues = <Row>(instantOf: (row: Row) => string | null, lang: Lang) => ({
+  kind: 'day' as const,
+  value: (row: Row) => instantOf(row) && bangkokDay(instantOf(row) ?? ''),
+  text: (row: Row) => formatInstant(instantOf(row) ?? '', lang),
+})
 
 const unrecordedKey = '(none)'
 const hiddenKey = '(hidden)'

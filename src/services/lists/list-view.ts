@@ -79,7 +79,7 @@ export async function openListView<Row>(list: List<Row>, request: ListRequest, p
     query,
     title: source.title ?? request.t(list.title),
     arrangement,
-    problems,
+    problems: [...(source.problems ?? []), ...problems],
     ownParameters,
     shown: listShownColumns(source, arrangement),
     /** The words to find in the rows' texts, unless the list searches by itself. */

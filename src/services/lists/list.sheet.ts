@@ -108,7 +108,7 @@ export async function buildListSheet<Row>(
     sheet: title,
     eventOf: exportEvents
       ? () => exportEvents({rows: summary ? arranged.rows : disclosed, columnNames})
-      : await buildListExportEvent(deps.db, 'list.exported', {list: t(list.title)}),
+      : (source.exportEventOf ?? (await buildListExportEvent(deps.db, 'list.exported', {list: t(list.title)}))),
     ...(summary
       ? await buildSummaryContent(opened, summary, arranged)
       : {

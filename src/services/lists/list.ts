@@ -1,5 +1,6 @@
 // The declaration of a list of records. Its page, filters, tables, charts, print, workbook and reports follow from it.
 import type {Ability, Actor, Caller, Deps, NewEvent} from '#core'
+import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import type {Crumb, Ctx, confirmButton, Option, PageViewerContextWithActor} from '#web'
 import type {ListColumn} from './list-column.ts'
@@ -91,6 +92,8 @@ export type OpenedList<Row> = ListSource<Row> & {
   rowActions?(row: Row): Optional<Link | ReturnType<typeof confirmButton>>
   /** Loads the list's own filters. It is called only when their labels are needed. */
   filters?(): Awaitable<Optional<ListFilter>>
+  /** The errors in what was typed into the list's own filters. The page shows them at their fields, and no rows. */
+  problems?: readonly Problem[]
   /**
    * Adds a search box. `hint` is a message key. With `isOwn`, the list applies the parameter `q` itself. Otherwise the
    * texts on the page are searched. Names that must not appear in an address rule out a search box.
@@ -111,6 +114,8 @@ export type OpenedList<Row> = ListSource<Row> & {
    * number is a secret, return an event for each row, which only the readers of that record will see.
    */
   exportEvents?(read: {rows: readonly Row[]; columnNames: string[]}): NewEvent | NewEvent[]
+  /** Builds the event of an export from the number of its rows. Unlike `exportEvents`, it keeps no rows in memory. */
+  exportEventOf?(count: number): NewEvent
   /** Keeps Thai terms in an English workbook, because an import reads them. */
   keepsStoredValues?: boolean
 }

@@ -13,8 +13,14 @@ import {signedInClient} from '../people.ts'
  */
 export type Answer = Record<string, number | null> | string[]
 
-/** The independent calculations, by the title of their report. `account` sees all the records that they cover. */
-export type ExpectedReports = Record<string, {account: string; calculate(db: Deps['db'], today: Day): Promise<Answer>}>
+/**
+ * The independent calculations, by the title of their report. `account` sees all the records that they cover. Where no
+ * account does, a calculation takes that account's permissions from `deps`.
+ */
+export type ExpectedReports = Record<
+  string,
+  {account: string; calculate(db: Deps['db'], today: Day, deps: Deps): Promise<Answer>}
+>
 
 /** Counts rows by their keys, or adds up `amountOf`. A null key is one that is not recorded. */
 export function tally<Row>(
@@ -71,7 +77,7 @@ export async function checkReadyReports(t: ExecutionContext, deps: Deps, nobody:
     const client = await signedInClient(deps, nobody, own.account)
     const href = readyReportPath(list, report, today)
     t.is((await client.get(href)).status, 200, href)
-    const answer = await own.calculate(deps.db, today)
+    const answer = await own.calculate(deps.db, today, deps)
     t.deepEqual(await readAnswer(client, href), Array.isArray(answer) ? answer.toSorted() : answer, report.title)
     if (Object.keys(answer).length === 0) empty.push(report.title)
   }
