@@ -97,10 +97,13 @@ test('leave totals by agency state how many officials have incomplete figures', 
   t.true(unrecorded > 0 && unrecorded <= total.count, `${unrecorded} of ${total.count}`)
 })
 
-test('the list of findings links to the amounts that each agency still owes', async (t) => {
+test('the page of reports links to the amounts that each agency still owes', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
-  const [, href = ''] = /<a href="([^"]+)">ดูยอดเงินค้างส่งคืน/.exec((await chief.get('/audit/findings')).text) ?? []
-  t.is(href, '/audit/findings?countBy=agency')
-  t.deepEqual((await chief.getJson(href)).json().counts.total.sums, ['495,400'])
+  const reports: {label: string; href: string}[] = (await chief.getJson('/reports'))
+    .json()
+    .areas.flatMap(({reports}: {reports: object[]}) => reports)
+  const href = reports.find(({label}) => label.startsWith('เงินค้างส่งคืน'))?.href ?? ''
+  const {summary} = (await chief.getJson(href)).json()
+  t.is(summary.total.cells.at(-1).text, '495,400')
 })

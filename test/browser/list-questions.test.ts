@@ -72,10 +72,10 @@ test.serial(
 )
 
 test.serial('an auditor finds the open findings and the money owed by agency within five clicks', async (t) => {
-  const page = await ask(t, 'chief-auditor', '/audit/findings', (main) => {
-    const label = 'นับจำนวนและรวมยอดแยกตาม'
-    return [linkNamed(main, label), linkNamed(main.locator('.arrange-group', {hasText: label}), 'หน่วยรับตรวจ')]
-  })
+  const page = await ask(t, 'chief-auditor', '/audit/findings', (main) => [
+    main.locator('a[href*="panel=count"]'),
+    linkNamed(main.locator('.arrange-group'), 'หน่วยรับตรวจ'),
+  ])
   t.regex((await countHeadings(page)).join(), /^หน่วยรับตรวจ,จำนวน,.*ค้าง/)
   t.regex(await page.locator('.list-counts tfoot td').last().innerText(), /^[1-9][\d,]+/)
   await openFirstCount(t, page)

@@ -5,6 +5,7 @@ import {translator} from '#core'
 import {translateStoredLabel} from '#core/i18n/stored-labels.ts'
 import {serve} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
+import {cellOf} from '../support/pages/list-rows.ts'
 import {signedInClient} from '../support/people.ts'
 
 const thai = translator('th')
@@ -18,7 +19,7 @@ test('a closed finding says after how many days it was closed', async (t) => {
   const {client} = await signIn(t, 'chief-auditor')
   const {items} = (await client.getJson('/audit/findings?state=closed')).json()
   t.true(items.length > 0)
-  for (const {age} of items) t.regex(age, /^ยุติหลังจากแจ้ง [\d,]+ วัน$/)
+  for (const item of items) t.regex(cellOf(item, 'issuedOn').lines[0]?.text ?? '', /^ยุติหลังจากแจ้ง [\d,]+ วัน$/)
   t.is(translator('en')('followUp.closedAfter', {days: 84}), 'Closed after 84 days')
 })
 

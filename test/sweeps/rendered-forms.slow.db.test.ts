@@ -103,7 +103,6 @@ const intended = [
  */
 const zeroMeansNone = [
   'audit/analysis/_hits: more',
-  'audit/follow-up/board: total',
   'audit/risk/index: unscored',
   'audit/schedule/_timeline: height',
   'audit/schedule/_timeline: total.proposed',

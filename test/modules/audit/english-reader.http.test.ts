@@ -28,22 +28,12 @@ test('the English export of findings adds translated agency names and severities
   }
   const thai = await download('th')
   const {bytes, headings, row} = await download('en')
-  t.deepEqual(headings.slice(thai.headings.length - 1), [
-    'Agency in English',
-    'Severity in English',
-    'Category',
-    'Category in English',
-  ])
-  t.deepEqual(row.slice(thai.headings.length - 1), [
-    'Mukdahan Treasury Office',
-    'Low',
-    'ระบบสารสนเทศ',
-    'Information systems',
-  ])
+  t.deepEqual(headings.slice(26, 30), ['Agency in English', 'Severity in English', 'Category', 'Category in English'])
+  t.deepEqual(row.slice(26, 30), ['Mukdahan Treasury Office', 'Low', 'ระบบสารสนเทศ', 'Information systems'])
   t.deepEqual([row[0], row[4]], [thai.row[0], 'ต่ำ'], 'programs find the stored values in the same columns')
   const other = (await setUpAuditedAgency(t)).auditor
   await importTable(other.client, '/audit/findings/import', {}, {field: 'file', name: 'findings.xlsx', bytes})
-  t.like((await readPageJson(other, '/audit/findings')).items, [{severity: {label: 'ต่ำ'}, category: 'ระบบสารสนเทศ'}])
+  t.like((await readPageJson(other, '/audit/findings')).items, [{severity: 'ต่ำ', category: 'ระบบสารสนเทศ'}])
 })
 
 const summaryIn = (html: string) => /id="request-summary".*?<article class="paper"/s.exec(html)?.[0] ?? ''

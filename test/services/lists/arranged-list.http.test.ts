@@ -26,9 +26,9 @@ async function threeFindings(t: ExecutionContext) {
 
 test('a heading sorts the list, a second click reverses it, and the export keeps the order', async (t) => {
   const {auditor} = await threeFindings(t)
-  const ascending = await readPageJson(auditor, (await readPageJson(auditor, list)).arrangement.headings.title.href)
+  const ascending = await readPageJson(auditor, (await readPageJson(auditor, list)).columns[0].sort.href)
   t.deepEqual(titlesOf(ascending), ['ขาดใบเสร็จ', 'ค่าเช่า', 'เงินยืม'])
-  const {href} = ascending.arrangement.headings.title
+  const {href} = ascending.columns[0].sort
   const descending = await readPageJson(auditor, href)
   t.deepEqual(titlesOf(descending), ['เงินยืม', 'ค่าเช่า', 'ขาดใบเสร็จ'])
   t.regex((await auditor.client.get(href)).text, /<th scope="col" aria-sort="descending"><a class="sort-link" href/)
@@ -39,37 +39,38 @@ test('findings grouped by two columns show each group’s money owed, link to th
   const {auditor} = await threeFindings(t)
   const address = `${list}?origin=others&countBy=severity,dueOn`
   const page = await readPageJson(auditor, address)
-  const [counts, owed] = page.counts.cross.tables
-  t.deepEqual(counts.columns, ['ปีงบประมาณ 2570', 'ปีงบประมาณ 2571', 'รวม'])
-  t.like(counts.lines, [
+  const {headings, lines} = page.summary
+  t.deepEqual(headings, ['ปีงบประมาณ 2570', 'ปีงบประมาณ 2571', 'รวม'])
+  t.like(lines, [
     {label: 'สูง', cells: [{text: '2'}, {text: '0'}, {text: '2'}]},
     {label: 'ต่ำ', cells: [{text: '0'}, {text: '1'}, {text: '1'}]},
   ])
-  t.like(owed.lines, [{cells: [{text: '40,900'}]}, {cells: [{text: '0'}, {text: '0'}]}])
-  const rows = await readPageJson(auditor, counts.lines[0].cells[0].href)
+  const owed = await readPageJson(auditor, `${address}&measure=sum:outstanding`)
+  t.like(owed.summary.lines, [{cells: [{text: '40,900'}]}, {cells: [{text: '0'}, {text: '0'}]}])
+  const rows = await readPageJson(auditor, lines[0].cells[0].href)
   t.deepEqual([titlesOf(rows), rows.total], [['ค่าเช่า', 'เงินยืม'], 2])
   t.is(rows.chips.length, 3)
   t.is((await auditor.client.get(address)).status, 200)
-  const lines = (await downloadWorkbookAsCsv(auditor.client, page.export.href)).text.split('\n')
-  t.deepEqual(lines.slice(1), ['สูง,ปีงบประมาณ 2570,2,40900', 'ต่ำ,ปีงบประมาณ 2571,1,0', 'รวม,,3,40900'])
-  const table = (await downloadWorkbookAsCsv(auditor.client, page.counts.cross.export)).text.split('\n')
-  t.deepEqual(table.slice(1, 4), ['สูง,2,0,2', 'ต่ำ,0,1,1', 'รวม,2,1,3'])
-  t.deepEqual(table.slice(-3), ['สูง,40900,0,40900', 'ต่ำ,0,0,0', 'รวม,40900,0,40900'])
+  const readTable = async (href: string) =>
+    (await downloadWorkbookAsCsv(auditor.client, href)).text.split('\n').slice(1, 4)
+  t.deepEqual(await readTable(page.export.href), ['สูง,2,0,2', 'ต่ำ,0,1,1', 'รวม,2,1,3'])
+  t.deepEqual(await readTable(owed.export.href), ['สูง,40900,0,40900', 'ต่ำ,0,0,0', 'รวม,40900,0,40900'])
 })
 
 test('a date that cannot be read or that ends a range before its start is shown with its problem', async (t) => {
   const {auditor} = await threeFindings(t)
   for (const query of ['to.dueOn=soon', 'from.dueOn=1/1/2570&to.dueOn=1/1/2569']) {
-    const {text} = await auditor.client.get(`${list}?${query}`)
-    t.regex(text, /id="list-dates" open.*id="f-to-dueOn-error"/s, query)
+    const {text, status} = await auditor.client.get(`${list}?${query}`)
+    t.is(status, 422)
+    t.regex(text, /id="filters" open.*id="f-[\w-]*to[\w-]*-error"/is, query)
   }
 })
 
-test('counts of findings say whether closed findings are included, and link to the other choice', async (t) => {
+test('counts of findings say that closed findings are left out, unless they are asked for', async (t) => {
   const {auditor} = await threeFindings(t)
-  const {scope} = await readPageJson(auditor, `${list}?countBy=issuedOn`)
-  t.like(scope, {text: 'แสดงเฉพาะข้อตรวจพบที่ยังไม่ยุติ', href: `${list}?state=all&countBy=issuedOn`})
-  t.regex((await auditor.client.get(scope.href)).text, /ทั้งที่ยังไม่ยุติและที่ยุติแล้ว \(3\)/)
+  t.deepEqual((await readPageJson(auditor, `${list}?countBy=issuedOn`)).notes, ['สถานะ · ที่ยังไม่ยุติ'])
+  const all = await readPageJson(auditor, `${list}?state=all&countBy=issuedOn`)
+  t.like(all, {notes: {length: 0}, chips: [{label: 'สถานะ · ทั้งหมด รวมที่ยุติแล้ว'}]})
 })
 
 test('changing or removing a filter keeps the list’s grouping', async (t) => {
@@ -79,11 +80,13 @@ test('changing or removing a filter keeps the list’s grouping', async (t) => {
     page.chips.map(({href}: Link) => href),
     [`${list}?countBy=severity`, `${list}?origin=others`],
   )
-  t.deepEqual((await readPageJson(auditor, page.filters.href)).keep, [{name: 'countBy', value: 'severity'}])
+  t.deepEqual((await readPageJson(auditor, page.filters.href)).filters.form.keep, [
+    {name: 'countBy', value: 'severity'},
+  ])
 })
 
 test('a reader who may not open the list gets neither its counts nor their export', async (t) => {
   const {governor, head} = await threeFindings(t)
   for (const address of [`${list}?countBy=agency`, `${list}/export.xlsx?countBy=agency`])
-    t.deepEqual([(await governor.client.get(address)).status, (await head.client.get(address)).status], [200, 403])
+    t.deepEqual([(await governor.client.get(address)).status, (await head.client.get(address)).status], [200, 404])
 })

@@ -145,7 +145,8 @@ test('ranked values are listed by rank', async (t) => {
   for (const [account, orders] of Object.entries(expectedOrders)) {
     const client = await signedInClient(deps, nobody, account)
     for (const [href, order] of Object.entries(orders)) {
-      const shown: string[] = (await readPage(client, href)).counts.lines.map(({label}: Link) => label)
+      const page = await readPage(client, href)
+      const shown: string[] = (page.summary ?? page.counts).lines.map(({label}: Link) => label)
       const ranked = shown.filter((label) => order.includes(label))
       t.true(ranked.length > 1, `${href}: ${shown}`)
       t.deepEqual(

@@ -13,6 +13,7 @@ import {writeFixtureInTransaction} from '../../../support/modules/audit/findings
 import {setUpAuditedAgency} from '../../../support/modules/audit/follow-up.ts'
 import {setUpEngagementReadyForReport} from '../../../support/modules/audit/reports.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {rowText} from '../../../support/pages/list-rows.ts'
 import {loadCallerOfClient} from '../../../support/services/tasks.ts'
 import {setToday} from '../../../sweeps/duties/scenarios.ts'
 
@@ -91,7 +92,9 @@ test('a closed demand of the Auditor General is owed no report, and reopening it
   t.deepEqual((await readPageJson(chief, '/audit/findings?what=reply')).items, [])
   t.notRegex((await chief.client.get(finding)).text, /เกินกำหนดตอบ/)
   await form(`${finding}/reopening`).send({words: 'เกิดซ้ำ'})
-  t.like((await readPageJson(chief, '/audit/findings?what=reply')).items, [{reply: {late: false}}])
+  const [row] = (await readPageJson(chief, '/audit/findings?what=reply')).items
+  t.regex(rowText(row), /ตอบ.*31 ก.ค. 2570/)
+  t.notRegex(rowText(row), /เกินกำหนดตอบ/)
 })
 
 test('an overdue reply and an overdue tort case reach the governor’s briefing and overview, and not the deputy’s', async (t) => {

@@ -17,7 +17,8 @@ const after = (text: string, label: string) => numberIn(new RegExp(`${label} ([\
 const sum = (numbers: number[]) => Math.round(numbers.reduce((all, each) => all + each, 0) * 100) / 100
 
 async function itemsAt<Item>(client: Client, path: string): Promise<Item[]> {
-  const {items, next} = (await client.getJson(path)).json()
+  const {items, pager} = (await client.getJson(path)).json()
+  const next = pager?.next
   return [...items, ...(next ? await itemsAt<Item>(client, next) : [])]
 }
 
@@ -43,12 +44,15 @@ export async function readAuditFigures(chief: Client, governor: Client, today: D
   const board = await model('/audit/findings')
   const cards: OverviewCard[] = (await model('/overview', governor)).cards
   const [findings, audits] = ['findings', 'engagements'].map((name) => cards.find(({id}) => id === name))
-  const listed = (query: string) => itemsAt<{href: string; money: string | null}>(chief, `/audit/findings?${query}`)
+  const listed = (query: string) => itemsAt<{href: string; toReturn?: number | null}>(chief, `/audit/findings?${query}`)
   const tile = (tiles: {href: string; value: string}[], what: string) =>
     numberIn(tiles.find(({href}) => href === `/audit/findings?what=${what}`)?.value)
-  const onBoard = async (what: string) => ({tile: tile(board.tiles, what), list: (await listed(`what=${what}`)).length})
+  const onBoard = async (what: string) => ({
+    tile: tile(board.quickFilters, what),
+    list: (await listed(`what=${what}`)).length,
+  })
   const open = await listed('')
-  const withMoney = [...open, ...(await listed('state=closed'))].filter(({money}) => money)
+  const withMoney = (await listed('state=all&columns=toReturn')).filter(({toReturn}) => toReturn)
   const owed = (text: string) => after(text, text.includes('ค้างส่งคืน') ? 'ค้างส่งคืน' : 'ต้อง(?:ส่ง|เรียก)คืน')
   const sheets = await Promise.all(withMoney.map(({href}) => pageText(chief, `${href}/print`)))
   const engagements = await model('/audit/engagements')
@@ -82,7 +86,10 @@ export async function readAuditFigures(chief: Client, governor: Client, today: D
       followUp: after(followUp, 'นี้ยืนยันผลแล้ว รอยุติ'),
       annualPaper: after(paper, 'รอยุติ'),
     },
-    openTorts: {tile: numberIn(board.tiles.at(-1).value), list: (await itemsAt(chief, '/audit/torts')).length},
+    openTorts: {
+      tile: numberIn(board.quickFilters.find(({href}: {href: string}) => href === '/audit/torts')?.value),
+      list: (await itemsAt(chief, '/audit/torts')).length,
+    },
     moneyOwed: {
       findings: sum(sheets.map(owed)),
       followUp: after(followUp, 'รวมเงินค้างส่งคืน'),

@@ -6,6 +6,7 @@ import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/a
 import {externalFindingInput, submitWithTextFile} from '../../../../support/modules/audit/external-findings.ts'
 import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
 import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
+import {rowText} from '../../../../support/pages/list-rows.ts'
 
 const others = '/audit/findings/others'
 
@@ -38,7 +39,7 @@ test('an auditor who is no longer independent of an agency loses all access to i
       file: (await client.get(file)).status === 200,
       events: (await client.getJson(`/trail?subject=TortCase&id=${id}`)).json().items?.length > 0,
       list: await shows('/audit/torts', tort),
-      board: (await readPageJson(auditor, '/audit/findings')).items.some((item: {tort: unknown}) => item.tort),
+      board: (await readPageJson(auditor, '/audit/findings')).items.map(rowText).join().includes('ละเมิด'),
       task: (await client.getJson('/')).text.includes(tort),
       search: await shows(`/search?q=${encodeURIComponent('มห 77/4321')}`, tort),
     }

@@ -106,7 +106,7 @@ test('a finding is hidden from the auditee until it is issued, and from other ag
   t.false(shown.includes('สูง'))
   const page = (await contact.client.get(`/audit/findings/${finding}`)).status
   t.is(page, 404)
-  t.is((await contact.client.get('/audit/findings')).status, 403)
+  t.is((await contact.client.get('/audit/findings')).status, 404)
   const others = [
     stranger,
     governor,

@@ -41,9 +41,9 @@ test('an issued finding gets a category without an amendment, and the list filte
   t.like((await readPageJson(auditor, href)).history[0], {what: 'เปลี่ยนหมวดข้อตรวจพบ'})
   t.like(await readPageJson(auditor, `${list}?category=${finance}`), {
     items: {length: 1, 0: {href, category: finance}},
-    chips: [{label: finance}],
+    chips: [{label: `หมวดข้อตรวจพบ · ${finance}`}],
   })
-  t.like((await readPageJson(auditor, `${list}?countBy=category`)).counts.lines, [
+  t.like((await readPageJson(auditor, `${list}?countBy=category`)).summary.lines, [
     {label: finance, count: 1},
     {count: 1},
   ])
@@ -61,6 +61,6 @@ test('a category that the office has removed stays on its findings, in the filte
   const correction = externalFindingInput(agency, {title: 'ส่งหมวดเดิม', category: finance, reason: 'พิมพ์ผิด', version})
   await postAndAssertAccepted(t, auditor, `${finding}/correction`, correction)
   t.is(await categoryOf(auditor, finding), finance)
-  t.true((await auditor.client.getJson(`${list}/filters`)).text.includes(finance))
-  t.true((await downloadWorkbookAsCsv(auditor.client, `${list}/export.xlsx`)).text.trim().endsWith(finance))
+  t.true((await auditor.client.getJson(`${list}?panel=filters`)).text.includes(finance))
+  t.true((await downloadWorkbookAsCsv(auditor.client, `${list}/export.xlsx`)).text.includes(finance))
 })

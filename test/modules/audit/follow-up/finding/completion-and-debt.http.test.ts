@@ -10,6 +10,7 @@ import {
 } from '../../../../support/modules/audit/external-findings.ts'
 import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {setUpEngagementReadyForReport} from '../../../../support/modules/audit/reports.ts'
+import {rowText} from '../../../../support/pages/list-rows.ts'
 import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 
 /** Sets up a finding with a response, a due date of 31 March, and 100,000 baht of damage to repay. */
@@ -72,7 +73,7 @@ test('a finding whose completion awaits verification is not counted as overdue, 
   turnTo('2027-04-20')
   await reportDone()
   t.deepEqual(await figure('overdueFindings'), [0])
-  t.like((await readPageJson(chief, '/audit/findings')).items, [{late: false}])
+  t.notRegex(rowText((await readPageJson(chief, '/audit/findings')).items[0]), /เกินกำหนด \d/)
   await judged('undecided')
   await verify('19/4/2570')
   await judged('met')

@@ -17,6 +17,7 @@ import {
 } from '../../../../support/modules/audit/external-findings.ts'
 import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {setUpEngagementReadyForReport} from '../../../../support/modules/audit/reports.ts'
+import {cellOf} from '../../../../support/pages/list-rows.ts'
 import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 import {createPaperSignatureActions} from '../../../../support/services/pen.ts'
 
@@ -71,7 +72,9 @@ test('the governor’s order sets a finding’s deadline on the auditors’ and 
     t.regex(text, /ผู้ว่าราชการจังหวัดสั่งการ · \S+ 29 ม.ค. 2570 .{0,50}ให้เรียกใบสำคัญ/)
   for (const path of ['/audits', ofAgency(finding)])
     t.regex((await head.client.get(path)).text, /tone-danger">(?:(?!<\/span>).)*<\/svg>\s*เกินกำหนด 81 วัน/s, path)
-  t.like((await readPageJson(chief, '/audit/findings')).items, [{late: true}, {late: false}])
+  const [late, inTime] = (await readPageJson(chief, '/audit/findings')).items
+  t.like(cellOf(late, 'dueOn').lines, [{text: 'เกินกำหนด 81 วัน', tone: 'attention'}])
+  t.like(cellOf(inTime, 'dueOn').lines, [{tone: null}])
   t.regex(await pageText(chief.client, '/audit/findings/report?from=1/4/2570&to=20/4/2570'), /29 ม.ค. 2570 ตามข้อสั่งการ/)
   await runComplianceCheck(deps, {full: true})
   const {items} = await readPageJson(

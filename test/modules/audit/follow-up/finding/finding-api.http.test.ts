@@ -11,6 +11,7 @@ import {idFromPath, postAndAssertAccepted} from '../../../../support/modules/aud
 import {externalFindingInput, submitTortStep} from '../../../../support/modules/audit/external-findings.ts'
 import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {findingResponseInput} from '../../../../support/modules/audit/follow-up.ts'
+import {readAllRows} from '../../../../support/pages/list-rows.ts'
 import {type ApiClient, answerAll, createApiClient, readAllPages} from '../../../../support/services/tokens.ts'
 
 const findings = '/audit/findings'
@@ -41,22 +42,17 @@ async function openOffice(t: ExecutionContext) {
   return {...office, programs, register, listNotices}
 }
 
-test('the list has the rows and words of the board, over all its pages and for each filter', async (t) => {
+test('the list has the rows of the board, over all its pages and for each filter', async (t) => {
   const {deps, chief, programs, issued, register, rowOf, agency} = await openOffice(t)
   const external = await register({toReturn: '500.25', severity: 'ต่ำ'})
   const row = await rowOf(await issued())
   const copies = Array.from({length: 105}, (_, at) => ({...row, id: newId(), dueOn: `2027-0${1 + (at % 3)}-10`}))
   await writeFixtureInTransaction(deps, (db) => db.insertInto('finding').values(copies).execute())
   for (const query of ['', 'order=severity', 'order=age', 'what=overdue', 'origin=others', `agency=${agency}`]) {
-    const onPage = []
-    for (let next = `${findings}?${query}`; next;) {
-      const page = (await chief.client.getJson(next)).json()
-      onPage.push(...page.items)
-      next = page.next
-    }
+    const onPage = await readAllRows(chief.client, `${findings}?${query}`)
     const pages = await readAllPages(programs.unit, `${findings}?${query}`)
     t.true(onPage.length > 0, query)
-    t.like({items: pages.flatMap(({items}) => items)}, {items: {...onPage, length: onPage.length}}, query)
+    t.deepEqual(pluckIds(pages.flatMap(({items}) => items)), onPage, query)
   }
   const {items, total} = (await programs.unit.get(`${findings}?severity=ต่ำ&state=Issued`)).json()
   t.is(total, 1)
@@ -67,6 +63,9 @@ test('the list has the rows and words of the board, over all its pages and for e
     replyDueOn: '2027-01-04',
     tort: {next: 'report'},
   })
+  const [line] = (await programs.unit.get(`${findings}?severity=ต่ำ&countBy=state`)).json().counts.lines
+  t.like(line, {keys: ['แจ้งหน่วยรับตรวจแล้ว'], count: 1})
+  t.deepEqual(pluckIds((await programs.unit.get(line.href)).json().items), [external])
   for (const query of ['severity=ไม่มี', 'category=ไม่มี', `agency=${newId()}`, 'after=1'])
     t.deepEqual(Object.keys((await programs.unit.get(`${findings}?${query}`)).json().error.fields), [
       query.split('=')[0],

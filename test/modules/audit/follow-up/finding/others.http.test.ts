@@ -11,6 +11,7 @@ import {
 import {externalFindingInput, submitWithTextFile} from '../../../../support/modules/audit/external-findings.ts'
 import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
+import {cellOf, rowText} from '../../../../support/pages/list-rows.ts'
 import {followToImportPreview} from '../../../../support/services/sent-tables.ts'
 
 const others = '/audit/findings/others'
@@ -34,12 +35,13 @@ test('the findings list shows an external finding’s letter number, amounts and
   )
   const board = await readPageJson(governor, '/audit/findings?what=reply')
   t.is(board.items.length, 1)
-  t.like(board.items[0], {
-    letter: 'ตผ 0056/12',
-    reply: {late: true, label: 'เกินกำหนดตอบ 11 วัน (4 ม.ค. 2570)'},
-    money: 'ความเสียหาย 100,000 บาท · ต้องส่งคืน 40,000 บาท · ส่งคืนแล้ว 1,500 บาท · ค้างส่งคืน 38,500 บาท',
-  })
-  t.like(board.tiles.at(-2), {value: '1', note: 'เกินกำหนด 1 ข้อ'})
+  t.is(board.items[0].letter, 'ตผ 0056/12')
+  t.like(cellOf(board.items[0], 'state').lines, [{text: 'เกินกำหนดตอบ 11 วัน (4 ม.ค. 2570)', tone: 'attention'}])
+  t.regex(rowText(board.items[0]), /ค้างส่งคืน 38,500 บาท/)
+  t.like((await readPageJson(governor, '/audit/findings?what=reply&columns=damage,toReturn,returned')).items, [
+    {damage: 100_000_00, toReturn: 40_000_00, returned: 1_500_00},
+  ])
+  t.like(board.quickFilters.at(-2), {value: '1', href: '/audit/findings?what=reply'})
   for (const page of ['/audit/findings?lang=en', '/audit/findings?lang=th', finding])
     t.is((await governor.client.get(page)).status, 200)
   t.regex((await head.client.get(`/audits/findings/${idFromPath(finding)}`)).text, /กำหนดตอบหนังสือ<\/dt><dd>4 มกราคม/)
@@ -96,7 +98,7 @@ test('one reply can cover several findings of an external letter, set the next r
   await postAndAssertAccepted(t, auditor, `${second}/source-reply/withdrawal`, {reason: 'ไม่ได้ตอบข้อนี้', version: '2'})
   t.deepEqual(await due(), [null, '2027-01-04', '2027-01-04'])
   const row = (await readPageJson(auditor, '/audit/findings')).items.find(({href}: {href: string}) => href === first)
-  t.is(row.reply.label, 'ตอบแล้วเมื่อ 15 ม.ค. 2570')
+  t.regex(rowText(row), /ตอบแล้วเมื่อ 15 ม.ค. 2570/)
   t.is((await auditor.client.get('/audit/findings/export.xlsx')).status, 200)
 })
 

@@ -16,6 +16,7 @@ import {
 import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
 import {loadModuleResponsibilities, setRetirementDate} from '../../../../support/modules/personnel/leaving.ts'
 import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
+import {rowText} from '../../../../support/pages/list-rows.ts'
 import {isTextStoredUnencrypted} from '../../../../support/services/stored-files.ts'
 import {listTodayRows} from '../../../../support/services/tasks.ts'
 
@@ -64,8 +65,8 @@ test('a tort case is tracked from the damage report to the last payment', async 
     ways: {length: 0},
   })
   const board = await readPageJson(governor, '/audit/findings')
-  t.regex(board.items[0].tort.words, /ชำระค่าสินไหมทดแทน ภายใน 5 ก.พ. 2570/)
-  t.like(board.tiles.at(-1), {value: '1', href: '/audit/torts'})
+  t.regex(rowText(board.items[0]), /ชำระค่าสินไหมทดแทน ภายใน 5 ก.พ. 2570/)
+  t.like(board.quickFilters.at(-1), {value: '1', href: '/audit/torts'})
   await take('payment', {onDay: '15/1/2570', amount: '49,999.75'})
   await take('closed', {onDay: '15/1/2570', words: 'ชดใช้ครบแล้ว'})
   t.like(await readPageJson(auditor, tort), {next: null, outstanding: 0, badge: {tone: 'good'}})

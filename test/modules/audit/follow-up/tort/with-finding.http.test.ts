@@ -3,6 +3,8 @@ import {fetchPageText, setUpFindingResponses} from '../../../../support/modules/
 import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {externalFindingInput, submitTortStep} from '../../../../support/modules/audit/external-findings.ts'
 import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
+import {rowText} from '../../../../support/pages/list-rows.ts'
+import {createApiClient} from '../../../../support/services/tokens.ts'
 
 test('refunds and tort payments are added together in the findings list and in the governor’s report', async (t) => {
   const {auditor, governor, agency} = await setUpAuditedAgency(t)
@@ -13,7 +15,8 @@ test('refunds and tort payments are added together in the findings list and in t
     externalFindingInput(agency, {toReturn: '100,000'}),
   )
   const take = (kind: string, form: Record<string, string>) => submitTortStep(t, auditor, finding, kind, form)
-  const onBoard = async () => (await readPageJson(governor, '/audit/findings')).items[0]
+  const program = await createApiClient(governor.client, {access: 'read'})
+  const onBoard = async () => (await program.get('/audit/findings')).json().items[0]
   await postAndAssertAccepted(t, auditor, `${finding}/follow-ups`, {
     onDay: '5/1/2570',
     words: 'ก',
@@ -30,6 +33,8 @@ test('refunds and tort payments are added together in the findings list and in t
   await take('inquiry', {onDay: '1/12/2569'})
   await take('ruling', {onDay: '4/12/2569', outcome: 'liable', amount: '80,000', persons: 'ก'})
   t.like(await onBoard(), {money, tort: {money: 'ค้างชดใช้ 50,000 จาก 80,000 บาท'}})
+  const [row] = (await readPageJson(governor, '/audit/findings')).items
+  t.regex(rowText(row), /ค้างส่งคืน 50,000 บาท.*ค้างชดใช้ 50,000 จาก 80,000 บาท/)
   t.regex(
     await fetchPageText(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
     /เรียกคืนได้แล้ว\s*50,000 บาท\s*ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด\s*30,000 บาท/,
@@ -59,7 +64,7 @@ for (const [how, payload] of [
     await office.issues(await office[how](id))
     for (const page of [`${finding}/tort`, '/audit/torts', finding])
       t.regex(await fetchPageText(governor, page), payload, page)
-    if (how === 'amends') t.truthy((await readPageJson(governor, '/audit/findings')).items[0].tort)
+    if (how === 'amends') t.regex(rowText((await readPageJson(governor, '/audit/findings')).items[0]), /ละเมิด/)
     await submitTortStep(t, chief, finding, 'closed', {onDay: '15/1/2570', words: 'ไม่มีความเสียหาย'})
     t.like(await readPageJson(governor, `${finding}/tort`), {outstanding: 0, groundless: {text: null}})
   })

@@ -4,6 +4,7 @@ import {z} from 'zod'
 import {canSome, translator, visible} from '#core'
 import {invalid} from '#lib'
 import {type ApiRequest, apiPageSize, input, listOperation, output} from '#services/api'
+import {type ListColumn, readCellData} from '#services/lists'
 import {agenciesById, listAuditableAgencies} from '../../../agencies.ts'
 import {loadOwnAuditUnitId} from '../../../load-own-unit.ts'
 import {agencyFindingPath} from '../../auditee/notice.ts'
@@ -130,12 +131,20 @@ function requireAgencyFilter(filter: BoardFilter): void {
   if (problems.length > 0) throw invalid(problems)
 }
 
+/** Programs count and select by a state's label, where the page uses its code. */
+function withStateKeysInWords<Row>(column: ListColumn<Row>): ListColumn<Row> {
+  const {valueLabel, order = [], ...rest} = column
+  if (column.name !== 'state' || !valueLabel) return column
+  return {...rest, value: (row) => readCellData(column, row), order: order.map(valueLabel)}
+}
+
 async function openFindings(request: ApiRequest<typeof query>) {
   const {db} = request.deps
   const reader = await requireFindingsReader(request)
   const {today, units, permitted} = reader
   const filter = readBoardFilter({...('changedSince' in request.query && {state: 'all'}), ...request.query})
-  const source = await buildFindingsListSource(db, request, units, filter)
+  const declared = await buildFindingsListSource(db, request, units, filter)
+  const source = {...declared, columns: declared.columns.map(withStateKeysInWords)}
   const readRows = (ids?: string[]) => listBoardFindingsAmong(db, {permitted, ids}, filter, today)
   const present = async (rows: readonly FindingsBoardRow[]) => ({items: await presentItems(request, reader, rows)})
 

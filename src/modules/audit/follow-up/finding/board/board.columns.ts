@@ -8,7 +8,7 @@ import {calculateFindingBalance} from '../balance.ts'
 import {loadFindingCategories} from '../category/category.store.ts'
 import {awaitsCorrectiveAction} from '../follow-up/follow-up.ts'
 import {buildExternalReplyBadge, externalReplyDueOn} from '../others/others.ts'
-import {loadSeverityLevels, severityBadge} from '../severity.ts'
+import {severityBadge} from '../severity.ts'
 import {describeTortCaseStatus, type FindingReplyAndTortLookup, getAssessedTortDebt} from './board.obligations.ts'
 import {
   describeFindingAge,
@@ -39,9 +39,12 @@ type Column = ListColumn<ListedFinding>
 const outstandingOf = (row: ListedFinding) =>
   calculateFindingBalance({...row, recovered: row.tort?.recovered ?? null}).outstanding
 
-export async function buildFindingColumns(db: Reader, {today, lang, t}: PageViewerContext): Promise<Column[]> {
+export async function buildFindingColumns(
+  db: Reader,
+  {today, lang, t}: PageViewerContext,
+  severities: readonly string[],
+): Promise<Column[]> {
   const directory = await unitDirectory(db)
-  const severities = await loadSeverityLevels(db, today)
   const named = (name: string) => ({name, label: t(`followUp.column.${name}`)})
   const text = (name: string, value: Column['value']): Column => ({...named(name), value, sortOnly: true})
   const day = (name: string, value: Column['value']): Column => ({...named(name), kind: 'day', value})

@@ -10,7 +10,6 @@ import {tortsPath} from '../../tort/tort.ts'
 import {listCurrentAndUsedCategories} from '../category/category.store.ts'
 import {findingPath, findingsPath} from '../finding.ts'
 import {countExternalRepliesDue} from '../others/others.store.ts'
-import {loadSeverityLevels} from '../severity.ts'
 import {buildOverdueAgenciesCards, findingsCard} from './board.cards.ts'
 import type {ListedFinding} from './board.columns.ts'
 import {countOpenFindings, type FindingCounts} from './board.counts.store.ts'
@@ -28,8 +27,11 @@ import {
   readBoardFilter,
 } from './board.ts'
 
-async function loadFilters({deps: {db}, today, t}: ListRequest, filter: BoardFilter): Promise<ListFilter[]> {
-  const severities = await loadSeverityLevels(db, today)
+async function loadFilters(
+  {deps: {db}, today, t}: ListRequest,
+  filter: BoardFilter,
+  severities: readonly string[],
+): Promise<ListFilter[]> {
   const categories = await listCurrentAndUsedCategories(db, today)
   return [
     {name: 'agency', label: 'audit.agency', options: agencyOptions(await listAuditableAgencies(db), filter.agency)},
@@ -137,15 +139,15 @@ export const findingList = defineList<ListedFinding>({
       }),
       shown: ['title', 'from', 'letter', 'category', 'agency', 'severity', 'issuedOn', 'dueOn', 'state'],
       href: ({id}) => findingPath(id),
-      filters: () => loadFilters(request, filter),
+      filters: () => loadFilters(request, filter, source.columns.find(({name}) => name === 'severity')?.order ?? []),
       page: ({isPlain}) => loadPageParts(request, units, filter, isPlain),
       keepsStoredValues: true,
-      exportEvents: ({rows}) => ({
+      exportEventOf: (rows) => ({
         type: 'audit.findings.exported',
         subject: 'Unit',
         subjectId: unitId,
         unitId,
-        after: {rows: rows.length, ...Object.fromEntries(boardQueryParams(filter))},
+        after: {rows, ...Object.fromEntries(boardQueryParams(filter))},
       }),
     }
   },

@@ -37,7 +37,7 @@ export async function buildFindingsListSource(
   }
 
   return {
-    columns: await buildFindingColumns(db, reader),
+    columns: await buildFindingColumns(db, reader, severities),
     readPage: pagesOf(withTexts),
     withDetails,
     async readAll(columnNames: string[]) {

@@ -8,7 +8,7 @@ import {findingsPath} from '../finding.ts'
 import {openFindingStates} from '../follow-up/follow-up.ts'
 
 /**
- * The board's quick filters, each with a tile that counts its findings. Their labels have the message keys
+ * The board's quick filters, each with the number of its findings. Their labels have the message keys
  * `followUp.what.<filter>`.
  */
 export const boardQuickFilters = [
@@ -75,7 +75,7 @@ export const boardQueryParams = (filter: BoardFilter, without?: keyof BoardFilte
 /** The type of the background job that exports a large findings board. */
 export const exportFindingsJob = 'audit.export-findings'
 
-export const findingsBoardPath = (fields: [string, string][], end = ''): string => withQuery(findingsPath + end, fields)
+export const findingsBoardPath = (fields: [string, string][]): string => withQuery(findingsPath, fields)
 
 /** A paging cursor for the board: the last row's severity rank (0 unless sorted by severity), date and id. */
 export type BoardCursor = {rank: number; day: string | null; id: string}

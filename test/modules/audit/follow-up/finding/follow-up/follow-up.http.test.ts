@@ -257,33 +257,28 @@ test('the findings list pages through all rows in every sort order, with as many
         })
         .execute()
   })
-  await readPageJson(auditor, '/audit/findings')
+  await readPageJson(auditor, '/audit/findings?order=due')
   for (const order of ['due', 'age', 'severity']) {
     const found: string[] = []
     let href: string | null = `/audit/findings?order=${order}`
     while (href) {
       queries.reset()
-      const page: {items: {id: string}[]; next: string | null} = await readPageJson(auditor, href)
+      const page: {items: {id: string}[]; pager: {next: string | null}} = await readPageJson(auditor, href)
       t.true(queries.count() <= one + 1, `${order}: ${queries.count()}`)
       found.push(...page.items.map(({id}) => id))
-      href = page.next
+      href = page.pager.next
     }
     t.is(found.length, 151, order)
     t.is(new Set(found).size, 151, order)
   }
   const {items} = await readPageJson(auditor, '/audit/findings?what=verification&severity=ต่ำ')
   t.true(items.length > 0)
-  t.true(
-    items.every(
-      (each: {severity: {label: string}; badge: {label: string}}) =>
-        each.severity.label === 'ต่ำ' && each.badge.label === 'รอยืนยันผล',
-    ),
-  )
+  t.true(items.every((each: {severity: string; state: string}) => each.severity === 'ต่ำ' && each.state === 'รอยืนยันผล'))
   t.is((await auditor.client.get('/audit/findings/export.xlsx')).status, 200)
   t.is((await auditor.client.get('/audit/findings?order=age&after=nonsense')).status, 200)
-  for (const way of ['export.xlsx', 'export']) t.is((await contact.client.get(`/audit/findings/${way}`)).status, 403)
+  for (const way of ['export.xlsx', 'export']) t.is((await contact.client.get(`/audit/findings/${way}`)).status, 404)
   const form = {form: 'xlsx', list: 'order=age'}
-  t.is((await contact.client.post('/audit/findings/export', form)).status, 403)
+  t.is((await contact.client.post('/audit/findings/export', form)).status, 404)
   const {location} = await auditor.client.post('/audit/findings/export', form)
   t.regex(location ?? '', /^\/jobs\//)
   t.true((await auditor.client.get(location ?? '')).text.includes('จัดทำไฟล์ข้อตรวจพบที่ติดตาม'))
