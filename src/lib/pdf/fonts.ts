@@ -71,3 +71,9 @@ export function splitIntoFontRuns(text: string, font: Run['font']): Run[] {
   }
   return runs
 }
+
+/**
+ * Splits the Thai vowel sara am (ำ) into its ring and stroke, with the ring before any tone mark. The font places the
+ * tone mark correctly only in that order.
+ */
+export const decomposeSaraAm = (text: string) => text.replace(/([\u0e48-\u0e4b]?)\u0e33/g, '\u0e4d$1\u0e32')

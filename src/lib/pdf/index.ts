@@ -18,7 +18,11 @@ export type {
   UnstampedPdf,
 } from './book.ts'
 export {type ConversionFailure, convertToPdf, listMissingLibreOfficeComponents} from './convert.ts'
+export type {TextStyle} from './text-outline.ts'
 export type {ImportedPdfOrPicture}
+
+/** Loads the fonts, which takes too long for the thread that serves pages. */
+export const loadTextOutlines = () => import('./text-outline.ts')
 
 /**
  * Extracts the page count and text of each file in a worker thread. A file that crashes the thread counts as broken,

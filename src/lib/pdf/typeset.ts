@@ -1,9 +1,9 @@
 // Lays out Thai text on A4 pages. PDFKit shapes the letters, but breaks lines only at spaces, which Thai does not put
 // between words.
 import PdfKit from 'pdfkit'
-import {parseBlocksIfTextHasTabs, type TableBlock} from '#thai'
+import {parseBlocksIfTextHasTabs, splitWords, type TableBlock, wrapText} from '#thai'
 import {a4, a4PageSize, headerFooterHeight, type PdfParagraph, type PdfTextStyle} from './book.ts'
-import {pdfFonts, splitIntoFontRuns} from './fonts.ts'
+import {decomposeSaraAm, pdfFonts, splitIntoFontRuns} from './fonts.ts'
 
 export type PdfKitDocument = PDFKit.PDFDocument
 
@@ -50,12 +50,6 @@ const width = a4.width - margin.left - margin.right
 const numberWidth = 36
 const leading = 1.6
 
-/**
- * Splits the Thai vowel sara am (ำ) into its ring and stroke, with the ring before any tone mark. The font places the
- * tone mark correctly only in that order.
- */
-const decomposeSaraAm = (text: string) => text.replace(/([\u0e48-\u0e4b]?)\u0e33/g, '\u0e4d$1\u0e32')
-
 export const measureTextWidth = (sheet: PdfKitDocument, text: string, {font, size}: FontStyle): number =>
   splitIntoFontRuns(text, font).reduce(
     (sum, run) => sum + sheet.font(run.font).fontSize(size).widthOfString(decomposeSaraAm(run.text)),
@@ -77,33 +71,8 @@ export function drawTextLine(sheet: PdfKitDocument, text: string, type: FontStyl
   if (isThai) sheet.endMarkedContent()
 }
 
-const words = new Intl.Segmenter('th', {granularity: 'word'})
-const letters = new Intl.Segmenter('th', {granularity: 'grapheme'})
-const segments = (by: Intl.Segmenter, text: string) => Array.from(by.segment(text), ({segment}) => segment)
-
-/** Wraps text to `maxWidth`. Lines break between words, and inside a word only if it is wider than a line. */
-export function wrapPdfText(sheet: PdfKitDocument, text: string, type: FontStyle, maxWidth: number): string[] {
-  const lines: string[] = []
-  for (const paragraph of text.replaceAll('\t', '    ').split('\n')) {
-    const pieces = segments(words, paragraph).flatMap((word) =>
-      measureTextWidth(sheet, word, type) > maxWidth ? segments(letters, word) : word,
-    )
-    let line = ''
-    let used = 0
-    for (const piece of pieces) {
-      const needs = measureTextWidth(sheet, piece, type)
-      if (used + needs > maxWidth && line !== '' && !/^[\s.,)ๆฯ]$/.test(piece)) {
-        lines.push(line.trimEnd())
-        line = ''
-        used = 0
-      }
-      line += piece
-      used += needs
-    }
-    lines.push(line.trimEnd())
-  }
-  return lines
-}
+export const wrapPdfText = (sheet: PdfKitDocument, text: string, type: FontStyle, maxWidth: number): string[] =>
+  wrapText(text, maxWidth, (piece) => measureTextWidth(sheet, piece, type))
 
 /** Truncates a text to one line, adding an ellipsis if anything is cut. */
 export function truncateToWidth(sheet: PdfKitDocument, text: string, type: FontStyle, maxWidth: number): string {
@@ -181,7 +150,7 @@ function layOutColumns(sheet: PdfKitDocument, {head, rows}: TableBlock): {size: 
   const widest = (texts: string[]) =>
     Math.max(...texts.map((text) => measureTextWidth(sheet, text, {font: 'bold', size: 1}))) + 2.5 * table.padding
   // Text without letters is not split, so a number keeps its sign and a date its year.
-  const wordsOf = (text: string) => (/\p{L}/u.test(text) ? segments(words, text) : text)
+  const wordsOf = (text: string) => (/\p{L}/u.test(text) ? splitWords(text) : text)
   const minWidths = columns.map((texts) => Math.min(table.maxWord, widest(texts.flatMap(wordsOf))))
   const more = columns.map((texts, at) => Math.max(0.1, widest(texts) - (minWidths[at] ?? 0)))
   const scale = Math.min(table.size, width / total(minWidths))

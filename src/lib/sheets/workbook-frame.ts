@@ -1,5 +1,5 @@
 // The XML of a workbook with one sheet, except its rows.
-import {escapeWorkbookText} from './written-cell.ts'
+import {escapeWorkbookText, numberFormatCodes} from './written-cell.ts'
 
 const main = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main'
 const office = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships'
@@ -55,23 +55,29 @@ const relations = (targets: readonly (readonly [string, string])[]) =>
 
 const workbook = (sheet: string) =>
   `${declaration}<workbook xmlns="${main}" xmlns:r="${office}"><sheets>\
-<sheet name="${escapeWorkbookText(sheetName(sheet))}" sheetId="1" r:id="rId1"/></sheets></workbook>`
+<sheet name="${escapeWorkbookText(formatSheetName(sheet))}" sheetId="1" r:id="rId1"/></sheets></workbook>`
 
 /**
  * Makes a valid sheet name, which has at most 31 characters and no brackets, colons, asterisks, question marks or
  * slashes.
  */
-const sheetName = (name: string) => name.replace(/[[\]:*?/\\]/g, ' ').slice(0, 31) || 'Sheet1'
+export const formatSheetName = (name: string) => name.replace(/[[\]:*?/\\]/g, ' ').slice(0, 31) || 'Sheet1'
+
+const numberFormats = numberFormatCodes.map((code, at) => `<numFmt numFmtId="${165 + at}" formatCode="${code}"/>`)
+const numberStyles = numberFormatCodes.map(
+  (_, at) => `<xf numFmtId="${165 + at}" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/>`,
+)
 
 const styles = `${declaration}<styleSheet xmlns="${main}">\
-<numFmts count="1"><numFmt numFmtId="164" formatCode="${buddhistDay}"/></numFmts>\
+<numFmts count="${1 + numberFormats.length}"><numFmt numFmtId="164" formatCode="${buddhistDay}"/>\
+${numberFormats.join('')}</numFmts>\
 <fonts count="2"><font><sz val="16"/><name val="TH Sarabun New"/></font>\
 <font><b/><sz val="16"/><name val="TH Sarabun New"/></font></fonts>\
 <fills count="2"><fill><patternFill patternType="none"/></fill><fill><patternFill patternType="gray125"/></fill></fills>\
 <borders count="1"><border><left/><right/><top/><bottom/><diagonal/></border></borders>\
 <cellStyleXfs count="1"><xf numFmtId="0" fontId="0" fillId="0" borderId="0"/></cellStyleXfs>\
-<cellXfs count="4"><xf numFmtId="0" fontId="0" fillId="0" borderId="0" xfId="0"/>\
+<cellXfs count="${4 + numberStyles.length}"><xf numFmtId="0" fontId="0" fillId="0" borderId="0" xfId="0"/>\
 <xf numFmtId="0" fontId="1" fillId="0" borderId="0" xfId="0" applyFont="1"/>\
 <xf numFmtId="164" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/>\
 <xf numFmtId="0" fontId="0" fillId="0" borderId="0" xfId="0" applyAlignment="1"><alignment vertical="top" wrapText="1"/></xf>\
-</cellXfs><cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/></cellStyles></styleSheet>`
+${numberStyles.join('')}</cellXfs><cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/></cellStyles></styleSheet>`

@@ -1,13 +1,15 @@
 // Writes an .xlsx workbook with one sheet as a stream, so that only the current chunk of rows is in memory.
 import {streamZip} from '#lib/zip'
 import {buildWorksheetOpeningXml, buildXlsxBoilerplateParts} from './workbook-frame.ts'
-import {buildXlsxRowXml, cellStyleIds, columnName, type ExportCellValue} from './written-cell.ts'
+import {buildXlsxRowXml, cellStyleIds, columnName, type ExportCellValue, type NumberFormat} from './written-cell.ts'
 
 type Workbook = {
   sheet: string
   headings: readonly string[]
   /** The widths of the columns in characters; by default they suit the headings. */
   widths?: readonly (number | undefined)[]
+  /** The formats of the columns' numbers. A column without one, such as a year, has no separators. */
+  numberFormats?: readonly (NumberFormat | undefined)[]
   /** Long texts wrap. */
   wrap?: boolean
   /** Footnotes under the rows. They begin with an asterisk, by which an import knows that they are not data. */
@@ -39,7 +41,7 @@ async function* sheetPieces(workbook: Workbook): AsyncGenerator<Buffer> {
   let xml = buildWorksheetOpeningXml(headings, workbook.widths) + buildXlsxRowXml(row, headings, cellStyleIds.heading)
   for await (const cells of rows) {
     row += 1
-    xml += buildXlsxRowXml(row, cells, textStyle)
+    xml += buildXlsxRowXml(row, cells, textStyle, workbook.numberFormats)
     if (row % rowsAtOnce !== 0) continue
     yield Buffer.from(xml)
     xml = ''

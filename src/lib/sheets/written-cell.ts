@@ -8,6 +8,17 @@ export type ExportCellValue = string | number | {date: Day} | null
 
 export const cellStyleIds = {text: 0, heading: 1, date: 2, wrapped: 3} as const
 
+/** Both have thousands separators. Money always has two decimals, and a number only those that it needs. */
+export type NumberFormat = 'money' | 'number'
+
+/** Their styles follow those of `cellStyleIds`, in this order. */
+export const numberFormatCodes = ['#,##0.00', '#,##0', '#,##0.0#####'] as const
+
+export const getNumberFormatCode = (format: NumberFormat, value: number) =>
+  numberFormatCodes[format === 'money' ? 0 : Number.isInteger(value) ? 1 : 2]
+
+const firstNumberStyleId = Object.keys(cellStyleIds).length
+
 const dayZero = '1899-12-30'
 const firstTrueDay = '1900-03-01'
 
@@ -18,23 +29,31 @@ export function columnName(column: number): string {
 }
 
 /** The XML of a row; `row` is the number a spreadsheet shows. */
-export function buildXlsxRowXml(row: number, cells: readonly ExportCellValue[], textStyle: number): string {
+export function buildXlsxRowXml(
+  row: number,
+  cells: readonly ExportCellValue[],
+  textStyle: number,
+  numberFormats: readonly (NumberFormat | undefined)[] = [],
+): string {
   let xml = `<row r="${row}">`
   for (let column = 0; column < cells.length; column += 1)
-    xml += cellXml(`${columnName(column)}${row}`, cells[column] ?? null, textStyle)
+    xml += cellXml(`${columnName(column)}${row}`, cells[column] ?? null, textStyle, numberFormats[column])
   return `${xml}</row>`
 }
 
-function cellXml(reference: string, cell: ExportCellValue, textStyle: number): string {
+function cellXml(reference: string, cell: ExportCellValue, textStyle: number, format?: NumberFormat): string {
   if (cell === null || cell === '') return ''
-  if (typeof cell === 'number') return numberXml(reference, cell)
+  if (typeof cell === 'number') return numberXml(reference, cell, format)
   if (typeof cell === 'string') return textXml(reference, cell, textStyle)
   if (cell.date < firstTrueDay) return textXml(reference, cell.date, textStyle)
   return `<c r="${reference}" s="${cellStyleIds.date}"><v>${daysBetween(dayZero, cell.date)}</v></c>`
 }
 
-const numberXml = (reference: string, value: number) =>
-  Number.isFinite(value) ? `<c r="${reference}"><v>${value}</v></c>` : ''
+function numberXml(reference: string, value: number, format?: NumberFormat): string {
+  if (!Number.isFinite(value)) return ''
+  const style = format && firstNumberStyleId + numberFormatCodes.indexOf(getNumberFormatCode(format, value))
+  return `<c r="${reference}"${style ? ` s="${style}"` : ''}><v>${value}</v></c>`
+}
 
 /** Builds the XML of a text cell. Text that begins with `=` or contains tags is shown literally, never as a formula. */
 const textXml = (reference: string, text: string, style: number) =>

@@ -106,4 +106,4 @@ export {
   prefixWithLabel,
   type TableBlock,
 } from './typed-blocks.ts'
-export {splitWords, thaiWordSegmenter} from './word-breaks.ts'
+export {splitWords, thaiWordSegmenter, wrapText} from './word-breaks.ts'

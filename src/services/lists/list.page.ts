@@ -1,6 +1,8 @@
 // The page of a list (`lists/page`): its rows or its table, with the controls around them.
 import {pageHead, withQuery} from '#web'
+import {buildSeriesChart} from '#web/charts'
 import {isArrangementParameter, maxDimensions, toArrangementParameters} from './arrangement.ts'
+import {buildSummaryChart} from './chart.ts'
 import {listActiveFilters, listDefaultConditions, loadOwnFilters} from './conditions.ts'
 import {listColumnDimensions} from './dimensions.ts'
 import {buildFilterForm, hasFilterPanel} from './filter-panel.page.ts'
@@ -228,6 +230,13 @@ export async function buildListPage<Row>(view: ListView<Row>) {
     ],
     includeUncounted: summary && arranged?.leftOut ? view.linkTo({uncounted: 'with'}) : null,
     summary: table,
+    summaryChart:
+      summary && table
+        ? {
+            ...buildSeriesChart(buildSummaryChart(view, summary)),
+            download: withQuery(view.linkTo(), {report: query.report, chart: 'png'}),
+          }
+        : null,
     ...buildRowsTable(view, rows),
     total,
     pager,

@@ -1,6 +1,8 @@
 import type {Deps} from '#core'
 import {invalid} from '#lib'
+import {drawChartPicture} from '#lib/chart'
 import {type Ctx, parseQueryParams, type Routes, show, wantsJson} from '#web'
+import {loadChartSlide} from './chart.picture.ts'
 import {buildListPage} from './list.page.ts'
 import {buildListSheet} from './list.sheet.ts'
 import type {List, ListRequest} from './list.ts'
@@ -25,12 +27,24 @@ export async function loadListPage(ctx: Ctx, deps: Deps, list: List) {
   return {model: await buildListPage(view), status: view.problems.length > 0 ? 422 : 200}
 }
 
+async function sendChartPicture(ctx: Ctx, deps: Deps, list: List): Promise<void> {
+  const {parent, request, path} = await readRequest(ctx, deps, list, 'page')
+  const slide = await loadChartSlide(await openListView(list, request, path, parent))
+  const picture = await drawChartPicture(slide)
+  const file = `${slide.heading.replace(/[\\/]/g, '-')} ${request.today}.png`
+  // The fallback name is for clients that do not support `filename*`, and must be ASCII.
+  ctx.attachment(file, {fallback: /^[ -~]*$/.test(file) ? file : 'chart.png'})
+  ctx.type = 'image/png'
+  ctx.body = Buffer.from(picture)
+}
+
 /**
  * Serves a list's page, and its workbook at `<path>/export.xlsx`. A list with an export job leaves the workbook to
  * `listExportRoutes`. Call this before registering `<path>/:id`, which would also match the workbook.
  */
 export function serveList(router: Routes, deps: Deps, list: List): void {
   router.get(list.path, async (ctx) => {
+    if (parseQueryParams(ctx).chart === 'png') return sendChartPicture(ctx, deps, list)
     const {model, status} = await loadListPage(ctx, deps, list)
     show(ctx, deps, list.view ?? 'lists/page', model, status)
   })

@@ -1,11 +1,12 @@
 // The workbook of a list: its rows, or its table as the page shows it.
 import {yieldToEventLoop} from '#core'
 import {forbidden, invalid} from '#lib'
-import type {ExportCellValue} from '#lib/sheets'
+import type {ExportCellValue, NumberFormat} from '#lib/sheets'
 import {buildSheetCell} from './cells.ts'
+import {buildSummaryChart} from './chart.ts'
 import {listActiveFilters, listDefaultConditions, loadOwnFilters} from './conditions.ts'
 import {canExportList, type List, type ListRequest} from './list.ts'
-import {toPlainNumber} from './list-column.ts'
+import {type ListColumn, toPlainNumber} from './list-column.ts'
 import {buildListExportEvent} from './list-export.store.ts'
 import {
   type ArrangedRows,
@@ -22,6 +23,9 @@ import {
 import type {SpreadsheetExport, SpreadsheetExportLoader} from './sheet.ts'
 import {formatKeyLabel, formatMeasureLabel, listShownMeasures, listSummaryNotes} from './summary.page.ts'
 import {type Summary, summarise, type Totals} from './summary.ts'
+
+const chooseNumberFormat = <Row>(column?: ListColumn<Row>): NumberFormat =>
+  column?.kind === 'money' ? 'money' : 'number'
 
 async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Row>, arranged: ArrangedRows<Row>) {
   const {t} = view.request
@@ -45,6 +49,10 @@ async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Ro
     : [null, ...measures].map((measure) => formatMeasureLabel(measure, t))
   const filters = await loadOwnFilters(view, true)
   const rows = [...down.keys, null].map((key) => [formatKeyLabel(down, key, t), ...listCells(key)])
+  const numberFormat = chooseNumberFormat(view.arrangement.measure?.column)
+  const figureFormats = across
+    ? figureHeadings.map(() => numberFormat)
+    : [undefined, ...measures.map(({column}) => chooseNumberFormat(column))]
   return {
     headings: [
       across ? `${down.dimension.label} / ${across.dimension.label}` : down.dimension.label,
@@ -52,6 +60,9 @@ async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Ro
       ...lacking.map(([, {column}]) => t('list.lackingHeading', {column: column.label})),
     ],
     widths: [40],
+    numberFormats: [undefined, ...figureFormats],
+    chart:
+      down.keys.length > 0 ? {sheet: t('chart.sheet'), chart: buildSummaryChart(view, summary), numberFormat} : null,
     rows,
     count: rows.length,
     notes: [
@@ -114,6 +125,8 @@ export async function buildListSheet<Row>(
       : {
           headings: columns.map(({label}) => label),
           widths: columns.map(({kind, width}) => (kind ? 18 : width === 'nowrap' ? 20 : 40)),
+          // A number that the list words itself may be a year, which must have no separator.
+          numberFormats: columns.map((it) => (it.format && it.kind !== 'money' ? undefined : chooseNumberFormat(it))),
           rows: listRows(),
           count: arranged?.rows.length ?? null,
           notes: source.notes ?? [],

@@ -1,7 +1,8 @@
 // A list for export: sent at once when it is short, written by a job when it is long.
 
 import {type Caller, type Deps, type NewEvent, translateGlossaryTermsToEnglish} from '#core'
-import {type ExportCellValue, streamCsv, streamWorkbook} from '#lib/sheets'
+import {type WorkbookChart, writeWorkbookWithChart} from '#lib/chart'
+import {type ExportCellValue, type NumberFormat, streamCsv, streamWorkbook} from '#lib/sheets'
 import type {Lang} from '#thai'
 
 /** The maximum number of rows exported within a request. Longer lists are exported by a background job. */
@@ -16,6 +17,9 @@ export type SpreadsheetExport = {
   sheet: string
   headings: readonly string[]
   widths?: readonly (number | undefined)[]
+  numberFormats?: readonly (NumberFormat | undefined)[]
+  /** An editable chart, for a table of texts and numbers. A CSV file has none. */
+  chart?: WorkbookChart | null
   wrap?: boolean
   /** Footnotes under the rows of a workbook. A CSV file has none. */
   notes?: readonly string[]
@@ -68,15 +72,18 @@ export function translateTable({headings, rows}: Table, lang: Lang): Table {
   return {headings: headings.map(translateGlossaryTermsToEnglish), rows: translatedRows()}
 }
 
+type SheetContent = Omit<SpreadsheetExport, 'name' | 'count' | 'eventOf'>
+
+async function* streamTableWithChart(content: SheetContent, chart: WorkbookChart): AsyncGenerator<Uint8Array> {
+  const {sheet, headings, numberFormats, notes} = content
+  const rows = await Array.fromAsync(content.rows, (cells) =>
+    cells.map((cell) => (cell && typeof cell === 'object' ? cell.date : cell)),
+  )
+  yield await writeWorkbookWithChart({sheet, headings, numberFormats, notes, rows, chart})
+}
+
 /** Generates the CSV or XLSX file in chunks. */
-export const streamSheetChunks = (
-  {
-    sheet,
-    headings,
-    widths,
-    wrap,
-    notes,
-    rows,
-  }: Pick<SpreadsheetExport, 'sheet' | 'headings' | 'widths' | 'wrap' | 'notes' | 'rows'>,
-  form: ExportFileFormat,
-) => (form === 'csv' ? streamCsv({headings, rows}) : streamWorkbook({sheet, headings, widths, wrap, notes, rows}))
+export function streamSheetChunks(content: SheetContent, form: ExportFileFormat) {
+  if (form === 'csv') return streamCsv(content)
+  return content.chart ? streamTableWithChart(content, content.chart) : streamWorkbook(content)
+}

@@ -18,7 +18,10 @@ export function formatFigure<Row>({column}: Measure<Row>, {value, missing}: Figu
   return missing > 0 ? t('list.unknownFigure') : '–'
 }
 
-export function formatSummaryTitle<Row>({arrangement, request: {t}}: ListView<Row>, {down, across}: Summary<Row>) {
+export function formatSummaryTitle<Row>(
+  {arrangement, request: {t}}: Pick<ListView<Row>, 'arrangement'> & {request: {t: Translate}},
+  {down, across}: Summary<Row>,
+) {
   const names = {figure: formatMeasureLabel(arrangement.measure, t), down: down.dimension.label}
   return across ? t('list.crossTitle', {...names, across: across.dimension.label}) : t('list.tableTitle', names)
 }

@@ -5,6 +5,7 @@ import type {buildColumnChart, buildTimelineChart, buildTrendChart} from './over
 
 export {buildBarChart, buildGaugeChart} from './bars.ts'
 export {buildColumnChart, buildTimelineChart, buildTrendChart} from './over-time.ts'
+export {buildSeriesChart} from './series.ts'
 
 export type Chart = NonNullable<
   ReturnType<
