@@ -5,6 +5,7 @@ import {invalid, type Message, type Problem} from '#lib'
 import {arabicDigits, cleanText, type Day, type Lang, readBaht, readThaiDate, stripThousandsSeparators} from '#thai'
 import {buildFilterProblem} from '#web/fields'
 import {type Dimension, findDimension} from './dimensions.ts'
+import {applyFilterFormFields} from './filter-fields.ts'
 import type {ListQuery} from './list.ts'
 import {isQuantity, type ListColumn, toPlainNumber} from './list-column.ts'
 import {isPeriod, type Period, resolvePeriod} from './periods.ts'
@@ -41,6 +42,12 @@ export const maxDimensions = 2
 const filterParameter = /^(is|not|from|to|in)\.(.+)$/
 
 export const isColumnFilterParameter = (name: string): boolean => filterParameter.test(name)
+
+/** Lists the columns that an address filters by, also through the fields of the filter form. */
+export const listFilteredColumnNames = (query: ListQuery): string[] =>
+  Object.entries(applyFilterFormFields(query, [])).flatMap(
+    ([parameter, value]) => (value && filterParameter.exec(parameter)?.[2]?.split(':')[0]) || [],
+  )
 
 export const isArrangementParameter = (name: string): boolean =>
   ['sort', 'countBy', 'measure', 'columns', 'uncounted'].includes(name) || isColumnFilterParameter(name)

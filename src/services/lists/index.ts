@@ -1,7 +1,8 @@
 // Lists: the page, filters, tables, charts, print and export of each follow from one declaration.
 export {arrangeListRows} from './arranged-data.ts'
-export {isColumnFilterParameter} from './arrangement.ts'
+export {isColumnFilterParameter, listFilteredColumnNames} from './arrangement.ts'
 export {readCellData} from './cells.ts'
+export {applyFilterFormFields} from './filter-fields.ts'
 export type {ListSource as FormerListSource} from './former/arrange-rows.ts'
 export {applyListSortAndGrouping, arrangePrintedRows} from './former/arranged-list.ts'
 export {buildSortedOrGroupedExport, splitRowsIntoBatches} from './former/arranged-sheet.ts'

@@ -63,7 +63,8 @@ export type ListView<Row> = Awaited<ReturnType<typeof openListView<Row>>>
  */
 export async function openListView<Row>(list: List<Row>, request: ListRequest, path: string, parent?: unknown) {
   const source = await list.open(request, parent)
-  const query = applyFilterFormFields(request.query, pickColumns(source.columns, source.shown))
+  const typed = applyFilterFormFields(request.query, pickColumns(source.columns, source.shown))
+  const query = source.implied ? {...typed, ...source.implied} : typed
   const arrangeable = source.readAll ? source.columns : []
   const {arrangement, problems} = parseArrangement(query, arrangeable, request, list.isGrouped)
   const ownParameters = Object.entries(query).filter(

@@ -90,6 +90,11 @@ export type OpenedList<Row> = ListSource<Row> & {
   href?(row: Row): string | null
   /** The buttons at the end of a row. */
   rowActions?(row: Row): Optional<Link | ReturnType<typeof confirmButton>>
+  /**
+   * The parameters that the list has added to the address, such as all states for a filter by the date of closing. They
+   * are shown as chips, and every link of the page keeps them.
+   */
+  implied?: ListQuery
   /** Loads the list's own filters. It is called only when their labels are needed. */
   filters?(): Awaitable<Optional<ListFilter>>
   /** The errors in what was typed into the list's own filters. The page shows them at their fields, and no rows. */
