@@ -32,6 +32,7 @@ export {
   toPlainNumber,
   translatedCodes,
 } from './list-column.ts'
+export {buildListExportEvent} from './list-export.store.ts'
 export {buildListRequest, openListView, readPages} from './list-view.ts'
 export {hasRefusedFilters, refuseFiltersOnPage} from './refused-filters.ts'
 export {readyReportPath, reportsPath, savedViewPath, savedViews, saveViewPath} from './saved-view.ts'

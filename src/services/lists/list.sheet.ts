@@ -116,7 +116,7 @@ export async function buildListSheet<Row>(
   const {exportEvents} = source
   return {
     name: `${title} ${today}`,
-    sheet: title,
+    sheet: (!summary && source.sheetName) || title,
     eventOf: exportEvents
       ? () => exportEvents({rows: summary ? arranged.rows : disclosed, columnNames})
       : (source.exportEventOf ?? (await buildListExportEvent(deps.db, 'list.exported', {list: t(list.title)}))),

@@ -121,6 +121,8 @@ export type OpenedList<Row> = ListSource<Row> & {
   exportEvents?(read: {rows: readonly Row[]; columnNames: string[]}): NewEvent | NewEvent[]
   /** Builds the event of an export from the number of its rows. Unlike `exportEvents`, it keeps no rows in memory. */
   exportEventOf?(count: number): NewEvent
+  /** Replaces the title as the name of the sheet of rows, where an import reads the period from that name. */
+  sheetName?: string
   /** Keeps Thai terms in an English workbook, because an import reads them. */
   keepsStoredValues?: boolean
 }
