@@ -93,8 +93,8 @@ test('a period’s follow-up report includes that period’s repayments and no l
   await close('ผ่อนชำระ')
   turnTo('2027-10-12')
   await repay('40,000', '5/10/2570')
-  t.regex(await period('1/10/2570', '12/10/2570'), /รวมได้คืนในช่วงนี้ 40,000/)
-  t.regex(await period('1/10/2569', '30/9/2570'), /เรียกคืนได้แล้ว 60,000.*รวมเงินค้างส่งคืน 40,000/)
+  t.regex(await period('1/10/2570', '12/10/2570'), /เรียกคืนได้ในช่วงนี้ 40,000.*รวมได้คืนในช่วงนี้ 40,000/)
+  t.regex(await period('1/10/2569', '30/9/2570'), /เรียกคืนได้ในช่วงนี้ 60,000.*รวมเงินค้างส่งคืน 40,000/)
 })
 
 test('a finding’s balance is reconciled with its tort case, and the tort case is hidden from the auditee', async (t) => {

@@ -28,6 +28,7 @@ async function setUpDebt(t: ExecutionContext, returned: number | null = null) {
     listReceiptPaths: async () =>
       (await chief.client.get(finding)).text.match(/(?<=href=")[^"]*\/receipts\/\w{26}(?=")/g) ?? [],
     readTotal: async () => Number((await stored.executeTakeFirstOrThrow()).returned) / 100,
+    readPeriod,
     readRepaid: async (from: string, to: string) => /รวมได้คืนในช่วงนี้ (\S+)/.exec(await readPeriod(from, to))?.[1],
   }
 }
@@ -43,6 +44,16 @@ test('amounts entered with follow-ups are added up, each in the period of its re
   )
   await resubmitForm(t, chief, (await listWithdrawalLinks(chief, finding, 'follow-ups'))[1])
   t.is(await readTotal(), 10_000, 'a withdrawn follow-up takes its receipt with it')
+})
+
+test('the report on a quarter in which nothing came back says so, and calls earlier repayments cumulative', async (t) => {
+  const {deps, addReceipt, readPeriod} = await setUpDebt(t, 5_000_00)
+  await addReceipt({receivedOn: '20/1/2570', amount: '98,000'})
+  deps.clock.today = () => '2027-07-15'
+  const quiet = await readPeriod('1/4/2570', '30/6/2570')
+  t.regex(quiet, /ข้อ เรียกคืนได้ในช่วงนี้ 0 บาท .*เรียกคืนได้สะสมถึงวันที่ 30 มิ.ย. 2570 103,000 บาท/)
+  t.notRegex(quiet, /เรียกคืนได้แล้ว|ก่อนแจ้ง/)
+  t.regex(await readPeriod('1/10/2569', '31/3/2570'), /เรียกคืนได้ในช่วงนี้ 98,000 บาท ได้คืนก่อนแจ้ง\D+5,000 บาท/)
 })
 
 onceOf(test)('a receipt can be entered late, corrected and withdrawn', async (t) => {

@@ -37,7 +37,7 @@ test('refunds and tort payments are added together in the findings list and in t
   t.regex(rowText(row), /ค้างส่งคืน 50,000 บาท.*ค้างชดใช้ 50,000 จาก 80,000 บาท/)
   t.regex(
     await fetchPageText(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
-    /เรียกคืนได้แล้ว\s*50,000 บาท\s*ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด\s*30,000 บาท/,
+    /เรียกคืนได้ในช่วงนี้\s*50,000 บาท.*สะสมถึงวันที่ 15 ม.ค. 2570\s*50,000 บาท\s*ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด\s*30,000 บาท/,
   )
 })
 

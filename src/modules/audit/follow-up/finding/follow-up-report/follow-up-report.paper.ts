@@ -50,9 +50,6 @@ export function buildFollowUpReport(
   const late = open.filter((row) => isLate(row, of.day))
   const undecided = open.filter(({isUndecided}) => isUndecided)
   const isAgencyLate = late.some(({isUndecided}) => !isUndecided)
-  const sum = (column: 'toReturn' | 'returned' | 'recovered') =>
-    rows.reduce((total, row) => total + Number(row[column]), 0)
-  const money = (label: string, satang: number) => ({label, value: `${formatBaht(satang)} บาท`})
   const count = (label: string, number: number) => ({label, value: `${number} ข้อ`})
   const body = buildBodyFromStandardWording({
     kind: 'follow-up-report',
@@ -66,7 +63,10 @@ export function buildFollowUpReport(
           kind: 'facts',
           rows: [
             count('ข้อตรวจพบทั้งหมด', rows.length),
-            count('ยุติการติดตามแล้ว โดยผู้ตรวจสอบยืนยันการแก้ไข', rows.filter(({closureVerified}) => closureVerified).length),
+            count(
+              `ยุติการติดตาม${'from' in of ? 'ในช่วงนี้' : 'แล้ว'} โดยผู้ตรวจสอบยืนยันการแก้ไข`,
+              rows.filter(({closureVerified}) => closureVerified).length,
+            ),
             count('อยู่ระหว่างติดตาม', open.length),
             count('ในจำนวนนี้เกินกำหนด', late.length),
             count('ในจำนวนนี้รอยืนยันผล', open.filter(awaitsVerification).length),
@@ -74,11 +74,7 @@ export function buildFollowUpReport(
             ...(undecided.length > 0 ? [count('ในจำนวนนี้อยู่ในรายงานการตรวจสอบที่ยังไม่ได้พิจารณา', undecided.length)] : []),
             count('หน่วยรับตรวจยังไม่ได้ชี้แจง', open.filter(({state}) => state === 'issued').length),
             ...(withdrawn.length > 0 ? [count('ถอนแล้ว ไม่นับรวมข้างต้น', withdrawn.length)] : []),
-            ...(sum('toReturn') > 0 ? [money('เงินที่ต้องเรียกคืน', sum('toReturn'))] : []),
-            ...(sum('toReturn') + sum('recovered') > 0
-              ? [money('เรียกคืนได้แล้ว', sum('returned') + sum('recovered'))]
-              : []),
-            ...(of.tort && sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
+            ...listMoneyFacts(all, rows, of),
           ],
         },
         ...('balances' in of ? describeFindingPeriodBalances(of.balances, t).map(textBlock) : []),
@@ -102,6 +98,31 @@ export function buildFollowUpReport(
     },
   })
   return {unitId: of.unitId, title: `รายงานผลการติดตามข้อตรวจพบ ${describeScope(of)}`, ...body}
+}
+
+/**
+ * Lists the amounts of the summary. A period's report begins with what came back in the period, on any finding. The
+ * other amounts are cumulative, and concern the findings that the report lists.
+ */
+function listMoneyFacts(all: readonly ReportedFinding[], listed: readonly ReportedFinding[], of: ReportScope) {
+  type Amount = 'toReturn' | 'returned' | 'recovered' | 'repaidInPeriod' | 'repaidBeforePeriod'
+  const sum = (rows: readonly ReportedFinding[], name: Amount) =>
+    rows.reduce((total, row) => total + Number(row[name]), 0)
+  const money = (label: string, satang: number, isStated = satang > 0) =>
+    isStated ? [{label, value: `${formatBaht(satang)} บาท`}] : []
+  const [toReturn, recovered] = [sum(listed, 'toReturn'), sum(listed, 'recovered')]
+  const repaid = (label: string) => [
+    ...money(label, sum(listed, 'returned') + recovered, toReturn + recovered > 0),
+    ...(of.tort ? money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', recovered) : []),
+  ]
+  if (!('from' in of)) return [...money('เงินที่ต้องเรียกคืน', toReturn), ...repaid('เรียกคืนได้แล้ว')]
+  const issuedInPeriod = all.filter(({issuedOn}) => (issuedOn ?? '') >= of.from)
+  return [
+    ...money('เรียกคืนได้ในช่วงนี้', sum(all, 'repaidInPeriod'), sum(all, 'toReturn') + sum(all, 'recovered') > 0),
+    ...money('ได้คืนก่อนแจ้งข้อตรวจพบของช่วงนี้ ไม่นับรวมข้างต้น', sum(issuedInPeriod, 'repaidBeforePeriod')),
+    ...money('เงินที่ต้องเรียกคืนทั้งหมดตามข้อตรวจพบในรายงานนี้', toReturn),
+    ...repaid(`เรียกคืนได้สะสมถึงวันที่ ${short(of.day)}`),
+  ]
 }
 
 function repaidBlocks(repaid: readonly ReportedFinding[]): DocumentBlock[] {

@@ -92,6 +92,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
       percent: past.length === steps.length ? row.percent : then.doneReportedOn ? 100 : (progress?.percent ?? null),
       replyDueOn: reply ? reply.wasDueOn : row.replyDueOn,
       isOrdered: setter?.kind === 'ordered' && setter.newDueOn === then.dueOn,
+      repaidBeforePeriod: backBefore,
       repaidInPeriod: then.returned + Number(row.recovered) - backBefore,
     }
   })
