@@ -194,6 +194,7 @@ export async function buildListPage<Row>(view: ListView<Row>) {
   const totals = arranged && !summary ? listRowTotals(view, arranged) : []
   const links = withoutEmpty(parts.links)
   const hasContent = table !== null || rows.length > 0
+  const hasTools = hasContent || chips.length > 0 || problems.length > 0 || Boolean(source.filters)
   const isPartial = !summary && pager.more
   return {
     ...parts.slots,
@@ -207,15 +208,16 @@ export async function buildListPage<Row>(view: ListView<Row>) {
     tabs: keepArrangement(view, parts.tabs),
     years: keepArrangement(view, parts.years),
     quickFilters: parts.quickFilters ?? null,
-    hasTools: hasContent || chips.length > 0 || problems.length > 0 || Boolean(source.filters),
+    hasTools,
     search: buildSearch(view),
-    filters: hasFilterPanel(view)
-      ? {
-          href: withQuery(view.linkTo(), {panel: 'filters'}),
-          count: active.length,
-          form: panel === 'filters' ? await buildFilterForm(view, filters) : null,
-        }
-      : null,
+    filters:
+      hasTools && hasFilterPanel(view)
+        ? {
+            href: withQuery(view.linkTo(), {panel: 'filters'}),
+            count: active.length,
+            form: panel === 'filters' ? await buildFilterForm(view, filters) : null,
+          }
+        : null,
     measures: summary ? buildMeasureMenu(view) : null,
     arrange: hasContent ? buildArrangeMenu(view, panel === 'count') : null,
     ...buildOutputs(view, hasContent, total),

@@ -87,7 +87,11 @@ async function checkTable(t: ExecutionContext, {client}: OpenList, href: string)
       ? await readPage(client, withQuery(rowsHref, {countBy: new URL(href, 'http://x').searchParams.get('countBy')}))
       : page
     t.is(rowsHref ? summary.total.count : 0, count, `${rowsHref}`)
-    if (rowsHref) t.true((await readPage(client, rowsHref)).total >= count, rowsHref)
+    if (rowsHref)
+      t.true(
+        ((await readPage(client, rowsHref)).total ?? (await readItems(client, rowsHref)).length) >= count,
+        rowsHref,
+      )
   }
   if (!page.export) return
   const [, ...rows] = await readSheet(client, page.export.href)
