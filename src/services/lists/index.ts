@@ -25,6 +25,7 @@ export {
 } from './list.ts'
 export {
   type ColumnValue,
+  fiscalYearColumn,
   hiddenValue,
   instantValues,
   type ListColumn,

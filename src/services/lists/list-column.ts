@@ -77,6 +77,17 @@ export const translatedCodes = (codes: readonly string[], prefix: string, t: Tra
   valueLabel: (code: string) => (codes.includes(code) ? t(`${prefix}.${code}`) : code),
 })
 
+/** The column of the fiscal year that a record belongs to. The year is a name, and no quantity. */
+export const fiscalYearColumn = <Row extends {fiscalYear: number}>(t: Translate): ListColumn<Row> => ({
+  name: 'fiscalYear',
+  label: t('list.fiscalYear'),
+  kind: 'number',
+  value: (row) => row.fiscalYear,
+  text: (row) => t('list.ofYear', {year: row.fiscalYear}),
+  valueLabel: (year) => (/^\d{4}$/.test(year) ? t('list.ofYear', {year}) : year),
+  width: 'nowrap',
+})
+
 /** The values of a column of instants. They are shown with their time, and sorted, filtered and grouped by their day. */
 export const instantValues = <Row>(instantOf: (row: Row) => string | null, lang: Lang) => ({
   kind: 'day' as const,
