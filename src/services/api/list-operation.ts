@@ -156,7 +156,10 @@ export function listOperation<
       ctx.path,
       own.filter(([name]) => !(name in columnParameters)),
     )
-    const {rows, counts, unknownKeys} = await arrangeListRows(list.source, parameters, unarranged, request)
+    const {rows: selected, counts, unknownKeys} = await arrangeListRows(list.source, parameters, unarranged, request)
+    // A record that is counted in several groups has a row for each, and is still one item.
+    const {recordIdOf} = list.source
+    const rows = recordIdOf ? [...Map.groupBy(selected, recordIdOf).values()].flatMap((own) => own[0] ?? []) : selected
     if (unknownKeys.length > 0)
       throw invalid(unknownKeys.map(({field, key, known}) => ({field, message: describeUnknown('value', key, known)})))
     const start = Number(query.skip ?? 0)
