@@ -4,8 +4,10 @@ import type {ApprovalRouteTemplate} from '#services/approvals'
 import type {ControlComponents} from './tables.ts'
 
 export const controlPath = '/duties/control'
+export const assessmentsPath = `${controlPath}/assessments`
+export const plannedRisksPath = `${controlPath}/risks`
 export const reportPath = (id: string): string => `${controlPath}/reports/${id}`
-export const assessmentPath = (id: string): string => `${controlPath}/assessments/${id}`
+export const assessmentPath = (id: string): string => `${assessmentsPath}/${id}`
 export const riskPlanPath = (id: string): string => `${controlPath}/plans/${id}`
 
 export const reportSubject = 'ControlReport'

@@ -24,6 +24,7 @@ export const control: Module = {
   name: 'control',
   abilities,
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   nav: [
     {
       label: 'control.nav',

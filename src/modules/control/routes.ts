@@ -1,6 +1,7 @@
 import {type Caller, canSome, type Deps, type Translate, translator} from '#core'
 import {notFound} from '#lib'
 import {dutyById} from '#modules/duties'
+import {serveList} from '#services/lists'
 import {type Ctx, type PageRouteRegistrar, type PanelLoader, show, translatorFor} from '#web'
 import {assessmentRoutes} from './assessment/assessment.routes.ts'
 import {listEditableControlAssessments} from './assessment/assessment.store.ts'
@@ -13,6 +14,7 @@ import {
   riskPlanPath,
   riskPlanSubject,
 } from './control.ts'
+import {lists} from './lists.ts'
 import {buildControlFormLink, buildControlSectionView, type ControlPageSection, controlStateBadge} from './page.ts'
 import {planRoutes} from './plan/plan.routes.ts'
 import {riskPlans} from './plan/plan.store.ts'
@@ -62,6 +64,9 @@ async function buildOverviewSections(
 const overviewPage = async (deps: Deps, caller: Caller, t: Translate) => ({
   title: t('control.nav'),
   crumbs: [{label: t('control.nav'), href: null}],
+  lists: lists
+    .filter(({allows}) => allows(caller.ability, caller.actor))
+    .map(({title, path}) => ({label: t(title), href: path})),
   sections: (await buildOverviewSections(deps, caller, t)).map(buildControlSectionView),
 })
 
@@ -79,5 +84,6 @@ export const routes: PageRouteRegistrar = (router, deps) => {
     if (!canSome(ctx.state.caller.ability, 'read', assessmentSubject)) throw notFound()
     show(ctx, deps, 'control/overview', await overviewPage(deps, ctx.state.caller, translatorFor(ctx)))
   })
+  for (const list of lists) serveList(router, deps, list)
   for (const define of [reportRoutes, assessmentRoutes, planRoutes]) define(router, deps)
 }

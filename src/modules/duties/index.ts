@@ -47,6 +47,7 @@ export const duties: Module = {
     },
   ],
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   records: {
     ...dutyRecords,
     ...ethicsRecords,

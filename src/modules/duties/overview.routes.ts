@@ -1,20 +1,21 @@
-// The pages that cover all duties: the year's overview, the monthly calendar and the list of late items.
-import {can, canSome, type Deps} from '#core'
-import {notFound} from '#lib'
-import {listRoutes} from '#services/lists'
-import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, listPage, pageHead, type Routes, show, translatorFor} from '#web'
+// The pages that cover all duties: the year's overview, the monthly calendar and the lists of items.
+import {can, type Deps} from '#core'
+import {serveList} from '#services/lists'
+import {fiscalYearEnd, fiscalYearStart} from '#thai'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {buildOfficeCalendarMonths} from './calendar/calendar.ts'
 import {formatDutyYearName} from './duty.store.ts'
-import {dutiesPath, dutyItemPath, dutyItemSubject, dutyKinds, dutyPath, dutySubject} from './duty.ts'
-import {type DutyItemSummary, listDutyItemsDueBetween, listOpenDutyItems} from './item/summary.store.ts'
-import {buildDutyItemRows, countDutyItemsByStatus, isDutyItemOverdue, isDutyItemUnowned} from './item/summary.ts'
+import {dutiesPath, dutyItemPath, dutyKinds, dutyPath, dutySubject} from './duty.ts'
+import {dutyItemList, lateDutyItemList} from './item/item.list.ts'
+import {type DutyItemSummary, listDutyItemsDueBetween} from './item/summary.store.ts'
+import {countDutyItemsByStatus} from './item/summary.ts'
 import {loadDutiesOfYear} from './overview.read.ts'
-import {adjacentYearLinks, dutyCalendarPath, dutyTabs, lateDutyItemsPath, readFiscalYearParam} from './tabs.ts'
+import {adjacentYearLinks, dutyCalendarPath, dutyTabs, readFiscalYearParam} from './tabs.ts'
 
 export function dutyOverviewRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: dutiesPath, view: 'duties/index', page: (ctx) => loadOverview(ctx, deps)})
-  listRoutes(router, deps, {path: lateDutyItemsPath, page: (ctx) => loadLateItemsPage(ctx, deps)})
+  router.get(dutiesPath, async (ctx) => show(ctx, deps, 'duties/index', await loadOverview(ctx, deps)))
+  serveList(router, deps, dutyItemList)
+  serveList(router, deps, lateDutyItemList)
   router.get(dutyCalendarPath, (ctx) => showCalendar(ctx, deps))
 }
 
@@ -54,41 +55,6 @@ async function loadOverview(ctx: Ctx, deps: Deps) {
       tone: 'info',
     })),
   }
-}
-
-async function loadLateItemsPage(ctx: Ctx, deps: Deps) {
-  const {caller, lang} = ctx.state
-  const t = translatorFor(ctx)
-  const today = deps.clock.today()
-  if (!canSome(caller.ability, 'read', dutySubject)) throw notFound()
-  const found = (await listOpenDutyItems(deps.db)).filter((item) => can(caller.ability, 'read', dutyItemSubject, item))
-  const all = [
-    ...found.filter((item) => isDutyItemOverdue(item, today)),
-    ...found.filter((item) => !isDutyItemOverdue(item, today) && isDutyItemUnowned(item)),
-  ]
-  const shown = buildDutyItemRows(all, today, t)
-  const rows = all.map((item, at) => ({
-    href: dutyItemPath(item.id),
-    name: `${item.code} ${item.title}`,
-    under: formatDutyYearName(item, t),
-    owner: [item.owner, shown[at]?.lacks].filter(Boolean).join(' · '),
-    dueOn: item.dueOn,
-    badge: shown[at]?.badge ?? null,
-  }))
-  const place = {
-    ...pageHead(t('duty.late'), {label: t('duty.many'), href: dutiesPath}),
-    lead: t('duty.lead.late'),
-    tabs: dutyTabs(caller.ability, lateDutyItemsPath, t),
-    tabsLabel: t('duty.many'),
-    empty: {why: t('duty.noneLate'), todo: null, action: null},
-  }
-  type Row = (typeof rows)[number]
-  const columns = [
-    {label: 'dutyItem.field.owner', of: (row: Row) => row.owner},
-    {label: 'dutyItem.field.dueOn', of: (row: Row) => formatDay(row.dueOn, lang, 'short'), as: 'nowrap' as const},
-    {label: 'dutyItem.field.state', of: (row: Row) => row.badge},
-  ]
-  return listPage(place, 'dutyItem.field.title', rows, columns, t)
 }
 
 /**

@@ -6,6 +6,7 @@ import {type Ctx, parseQueryParams} from '#web'
 import {readYearFilter} from '#web/fields'
 import {dutiesPath, dutySubject} from './duty.ts'
 
+export const dutyItemsPath = `${dutiesPath}/items`
 export const lateDutyItemsPath = `${dutiesPath}/late`
 export const dutyCalendarPath = `${dutiesPath}/calendar`
 
@@ -13,6 +14,7 @@ const tabLabelsByPath = {
   [dutiesPath]: 'duty.many',
   [lateDutyItemsPath]: 'duty.late',
   [dutyCalendarPath]: 'duty.calendar',
+  [dutyItemsPath]: 'duty.allItems',
 }
 
 export const dutyTabs = (ability: Ability, current: string, t: Translate) =>

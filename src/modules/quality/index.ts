@@ -38,6 +38,7 @@ export const quality: Module = {
   scopes: {'quality-assessment': resolveAssessmentScope},
   middleware: assessorAccessTrackingMiddleware,
   pages: {under: ['audit'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   nav: [
     {
       label: 'quality.nav',

@@ -12,6 +12,7 @@ import {countQueries} from '../../support/databases/queries.ts'
 import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
 import {setUpDepartures} from '../../support/modules/personnel/departures.ts'
 import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {rowText} from '../../support/pages/list-rows.ts'
 import {submitWithReason} from '../../support/pages/retype.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -252,7 +253,7 @@ test('everyone in the province can read an item, but only its owner and the role
 test('an item is a task for its owner, and is listed for the responsible role if it is late, unowned, or its owner has left', async (t) => {
   const {deps, hr, head, duty} = await office(t)
   const {id} = await duty.item('ข')
-  const late = async () => (await pageOf(hr, '/duties/late')).items.map(({owner}: {owner: string}) => owner)
+  const late = async () => (await pageOf(hr, '/duties/late')).items.map(rowText)
   t.is((await late()).length, 2)
   await hr.postJson(`${duty.address}/owners`, {items: [id], ownerId: head.accountId})
   t.regex((await head.get('/')).text, /ดำเนินการตามรายการ ข.*รายงาน.*href="\/duties\/calendar"/s)

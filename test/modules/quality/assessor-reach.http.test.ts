@@ -46,7 +46,6 @@ const lists = [
   'GET /audit/quality/standards',
   'GET /audit/quality/assessments',
   'GET /audit/engagements',
-  'GET /audit/engagements/filters',
   'GET /audit/engagements/export.xlsx',
 ]
 

@@ -50,7 +50,8 @@ test('an assessor sees their own assessment and the self-assessments, but no aud
   const own = await postAndAssertAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
   const list = await readPageJson(assessor, '/audit/quality/assessments')
   t.deepEqual(list.items.map(({href}: {href: string}) => href).sort(), [assessment, own].sort())
-  t.like(list, {cycle: null, begin: null, prepare: null, comparison: null})
+  t.like(list, {cycle: null, add: null, comparison: null})
+  t.deepEqual(list.links, [])
   t.like(await readPageJson(assessor, assessment), {steps: null, actions: null, earlier: [], papers: []})
   for (const path of [
     `${own}/scores`,

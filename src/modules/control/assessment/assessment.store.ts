@@ -53,6 +53,19 @@ export const listEditableControlAssessments = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'write', assessmentSubject, 'controlAssessment'))
     .execute()
 
+/** Lists the assessments that the user may read, with the numbers of their risks and of their planned improvements. */
+export const listVisibleControlAssessments = (db: Reader, ability: Ability) =>
+  selectWithReport(db)
+    .select(({selectFrom}) => {
+      const rows = selectFrom('controlRow').whereRef('controlRow.assessmentId', '=', 'controlAssessment.id')
+      return [
+        rows.select(({fn}) => fn.count('controlRow.id').as('count')).as('risks'),
+        rows.select(({fn}) => fn.count('controlRow.improvement').as('count')).as('improvements'),
+      ]
+    })
+    .where(visible(ability, 'read', assessmentSubject, 'controlAssessment'))
+    .execute()
+
 /** Lists the whole office's assessments that are not submitted while their report is still open. */
 export const listPendingAssessments = cached((db) =>
   selectWithReport(db)

@@ -37,9 +37,7 @@ import {
   riskPlanPrintTemplates,
 } from './plan.paper.ts'
 import {listPlannedRisks, riskPlans} from './plan.store.ts'
-import {hasPlanYearBegun, riskFields, riskResultFields, validatePlannedRisk} from './plan.ts'
-
-const tones = {high: 'attention', medium: 'info', low: 'neutral'}
+import {hasPlanYearBegun, riskFields, riskLevelTones, riskResultFields, validatePlannedRisk} from './plan.ts'
 
 function planPage(
   plan: RiskPlanTable,
@@ -55,7 +53,10 @@ function planPage(
   const short = (day: string | null) => day && formatDay(day, lang, 'short')
   const entry = ({process, measure, owner, progressWords: progressText, ...it}: RiskTable): ControlPageEntry => ({
     name: it.risk,
-    badge: {tone: tones[calculateMatrixRiskLevel(it).level], label: formatRiskLevel(it.likelihood, it.impact, t) ?? ''},
+    badge: {
+      tone: riskLevelTones[calculateMatrixRiskLevel(it).level],
+      label: formatRiskLevel(it.likelihood, it.impact, t) ?? '',
+    },
     facts: toLabelledFacts(
       {
         ...{kind: t(`control.kind.${it.kind}`), process, response: t(`control.response.${it.response}`), measure},

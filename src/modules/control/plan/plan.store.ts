@@ -1,4 +1,4 @@
-import {buildNameLookup, cached, entity, type Reader, translator, withEvents} from '#core'
+import {type Ability, buildNameLookup, cached, entity, type Reader, translator, visible, withEvents} from '#core'
 import {riskPlanPath, riskPlanSubject} from '../control.ts'
 import {sortRisksByScore} from './plan.ts'
 
@@ -29,6 +29,19 @@ export const planById = (db: Reader, id: string) =>
 
 export const listPlannedRisks = async (db: Reader, planId: string) =>
   sortRisksByScore(await db.selectFrom('plannedRisk').selectAll().where('planId', '=', planId).orderBy('id').execute())
+
+/** Lists the risks of the plans that the user may read, the latest year first and then the highest risk. */
+export const listVisiblePlannedRisks = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('plannedRisk')
+    .innerJoin('riskPlan', 'riskPlan.id', 'plannedRisk.planId')
+    .selectAll('plannedRisk')
+    .select(['riskPlan.fiscalYear', 'riskPlan.approvedOn'])
+    .where(visible(ability, 'read', riskPlanSubject, 'riskPlan'))
+    .orderBy('riskPlan.fiscalYear', 'desc')
+    .orderBy((eb) => eb('likelihood', '*', eb.ref('impact')), 'desc')
+    .orderBy('plannedRisk.id')
+    .execute()
 
 export const listDraftRiskPlans = cached((db) =>
   db.selectFrom('riskPlan').selectAll().where('state', '=', 'draft').orderBy('id').execute(),

@@ -9,9 +9,11 @@ import {improvementProgressStatuses} from '../control.ts'
 import type {RiskPlanTable, RiskTable} from '../tables.ts'
 import {riskSnapshotSchema} from './frozen-risks.schema.ts'
 
-const riskKinds = ['strategic', 'operational', 'financial', 'compliance', 'technology', 'corruption'] as const
-const responses = ['reduce', 'avoid', 'share', 'accept'] as const
+export const riskKinds = ['strategic', 'operational', 'financial', 'compliance', 'technology', 'corruption'] as const
+export const riskResponses = ['reduce', 'avoid', 'share', 'accept'] as const
 const scores = ['1', '2', '3', '4', '5'] as const
+
+export const riskLevelTones = {high: 'attention', medium: 'info', low: 'neutral'}
 
 const scoreField = (keyPrefix: string) =>
   field.withSchema(
@@ -25,7 +27,7 @@ export const riskFields = {
   risk: field.textarea(2000, {rows: 3}),
   likelihood: scoreField('matrix.likelihood'),
   impact: scoreField('matrix.impact'),
-  response: field.radios(responses, 'control.response'),
+  response: field.radios(riskResponses, 'control.response'),
   measure: field.textarea(2000, {rows: 3}),
   owner: field.text(240),
   dueOn: field.plannedDay({optional: true}),

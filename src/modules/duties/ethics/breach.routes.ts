@@ -1,12 +1,13 @@
 // Routes for recording breaches of the code of conduct that are not disciplinary offences, each with the measure taken.
 
-import {can, canSome, type Deps} from '#core'
+import {can, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {officialPath} from '#modules/personnel'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {signerField, signerWidget} from '#services/signatures'
 import {type Ctx, field, formGroup, type Routes, toUntranslatedOptions} from '#web'
 import {requiredChoice, thaiDate} from '#web/fields'
+import {conductBreachList} from './breach.list.ts'
 import {buildConductMeasureSigningPolicy, recordMisconductMeasureSigner} from './ethics.actions.ts'
 import {conductBreaches, loadOfficialNamesAndProvinces} from './ethics.store.ts'
 import {
@@ -54,7 +55,7 @@ async function loadBreachContext(ctx: Ctx, {db, clock}: Deps) {
 }
 
 export function conductBreachRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, breachList(deps))
+  serveList(router, deps, conductBreachList)
   router.get(conductBreachPath(':id'), async (ctx) => {
     const row = orNotFound(await conductBreaches.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
     ctx.status = 303
@@ -103,44 +104,3 @@ export function conductBreachRoutes(router: Routes, deps: Deps): void {
       flash: 'dutyItem.said',
     })
 }
-
-const breachList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: conductBreachesPath,
-    messages: 'misconduct',
-    allows: (ability) => canSome(ability, 'read', conductBreachSubject),
-    async items({ability}) {
-      const rows = await conductBreaches.all(deps.db, ability).orderBy('orderedOn', 'desc').execute()
-      const named = await loadOfficialNamesAndProvinces(
-        deps.db,
-        rows.map(({officialId}) => officialId),
-      )
-      return rows.map(({id, officialId, standard, measure, orderedOn, retractedOn}) => ({
-        ...{id, measure, orderedOn, retractedOn},
-        href: `${officialPath(officialId)}#misconduct`,
-        name: named.get(officialId)?.name ?? '',
-        under: standard,
-      }))
-    },
-    head: 'misconduct.field.officialId',
-    exportEvent: {type: 'duties.breaches.exported'},
-    columns: [
-      {
-        label: 'misconduct.field.measure',
-        arranged: {name: 'measure'},
-        ranks: [
-          'misconduct.measure.warning',
-          'misconduct.measure.weighed',
-          'misconduct.measure.development',
-          'misconduct.retracted',
-        ],
-        of: (row, {t}) => t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),
-      },
-      {label: 'misconduct.field.orderedOn', arranged: {name: 'orderedOn'}, of: (row) => row.orderedOn, isDay: true},
-    ],
-    place({ability, t}) {
-      if (!canSome(ability, 'edit', conductBreachSubject)) return {}
-      const action = {label: t('misconduct.find'), href: '/personnel/officials'}
-      return {lead: t('misconduct.how'), empty: {why: t('misconduct.none'), todo: null, action}}
-    },
-  })

@@ -43,12 +43,24 @@ export const listOpenDutyItems = cached((db) =>
 
 export type OpenDutyItem = Awaited<ReturnType<typeof listOpenDutyItems>>[number]
 
-export const listDutyItemsDueBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>
+const selectVisibleItems = (db: Reader, ability: Ability) =>
   selectItemSummaries(db)
     .where(visible(ability, 'read', dutyItemSubject, 'dutyItem'))
     .where('dutyItem.state', '<>', 'dropped')
+
+export const listDutyItemsDueBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>
+  selectVisibleItems(db, ability)
     .where('dueOn', '>=', from)
     .where('dueOn', '<=', to)
     .orderBy('dueOn')
+    .orderBy('dutyItem.position')
+    .execute()
+
+/** Lists the items of all years that are on their checklists, the latest year first and then by due date. */
+export const listVisibleDutyItems = (db: Reader, ability: Ability) =>
+  selectVisibleItems(db, ability)
+    .orderBy('duty.fiscalYear', 'desc')
+    .orderBy('dueOn')
+    .orderBy('dutyId')
     .orderBy('dutyItem.position')
     .execute()

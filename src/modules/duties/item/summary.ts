@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import {dutyItemPath} from '../duty.ts'
 import type {DutyItemSummary} from './summary.store.ts'
 
-const tones = {open: 'info', late: 'attention', done: 'good', waived: 'neutral', dropped: 'neutral'}
+export const dutyItemTones = {open: 'info', late: 'attention', done: 'good', waived: 'neutral', dropped: 'neutral'}
 
 export const isDutyItemOverdue = ({state, dueOn}: Pick<DutyItemSummary, 'state' | 'dueOn'>, today: Day) =>
   state === 'open' && dueOn < today
@@ -16,7 +16,9 @@ export const isDutyItemUnowned = ({state, owner, ownerLeft}: DutyItemSummary) =>
  * Builds the table rows for duty items. Each label is translated only once, because a year may have hundreds of items.
  */
 export function buildDutyItemRows(all: readonly DutyItemSummary[], today: Day, t: Translate) {
-  const badges = new Map(Object.entries(tones).map(([is, tone]) => [is, {tone, label: t(`dutyItem.state.${is}`)}]))
+  const badges = new Map(
+    Object.entries(dutyItemTones).map(([is, tone]) => [is, {tone, label: t(`dutyItem.state.${is}`)}]),
+  )
   const nobody = t('dutyItem.nobody')
   const left = t('dutyItem.ownerLeft')
   return all.map((item) => ({

@@ -1,21 +1,21 @@
 // Routes for a whole openness year: the list of public URLs and scores, the assessment calendar, and bulk publishing.
 import {type Deps, type Tx, translator} from '#core'
 import {once, readJson} from '#lib'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {fiscalYearOf, formatDay} from '#thai'
-import {type Ctx, field, formGroup, listPage, pageHead, type Routes} from '#web'
+import {field, formGroup, type Routes} from '#web'
 import {buildFieldError, multipleChoiceSchema, optionalText} from '#web/fields'
 import {duties, dutyItems, listDutyItems} from '../duty.store.ts'
-import {type DutyItemTable, dutyItemPath} from '../duty.ts'
+import type {DutyItemTable} from '../duty.ts'
 import {createDutyFormGroup, parseItemRequirements} from '../forms.ts'
 import {requireOpenDutyYear} from '../item/item.actions.ts'
 import {buildChecklistWarning} from '../list/warning.ts'
 import {type DutyYearContext, requireDutyYear} from '../year/load.ts'
 import {generateDisclosureContent, previewHashField, publishDisclosureItems} from './disclosure.actions.ts'
+import {disclosureList} from './disclosure.list.ts'
 import {listItemsWithDisclosures} from './disclosure.store.ts'
 import {
   disclosurePath,
-  disclosuresPath,
   findPublishingDeadline,
   type ItaPhase,
   isDisclosureRequired,
@@ -23,7 +23,6 @@ import {
   itaPhaseNames,
   listItaPhases,
   publicationPath,
-  publicDisclosurePath,
 } from './disclosure.ts'
 import {buildDisclosurePartsModel, describeEmptyDisclosurePage} from './parts.page.ts'
 
@@ -64,7 +63,7 @@ const phaseRows = field.rows({
 })
 
 export function opennessYearRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: disclosuresPath(':id'), page: (ctx) => loadList(ctx, deps)})
+  serveList(router, deps, disclosureList)
   const form = createDutyFormGroup(router, deps, 'duty')
   form('publication', {
     path: publicationPath(':id'),
@@ -168,42 +167,4 @@ async function generatePreviews({deps, duty}: DutyYearContext) {
     ready: previews.filter(({parts}) => parts.length > 0),
     empty: previews.filter(({parts}) => parts.length === 0),
   }
-}
-
-async function loadList(ctx: Ctx, deps: Deps) {
-  const {duty, above, lang, t} = await requireDutyYear(ctx, deps, 'read', 'openness')
-  const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
-  const rows = (await listItemsWithDisclosures(deps.db, duty.id))
-    .filter(({item, latest}) => item.state !== 'dropped' || latest?.state === 'standing')
-    .map(({item, latest, score}) => ({
-      href: dutyItemPath(item.id),
-      name: itemLabel(item),
-      code: item.code,
-      under: latest?.state === 'standing' ? site + publicDisclosurePath(duty.fiscalYear, item.code) : null,
-      state: latest?.state ?? 'none',
-      publishedOn: latest?.state === 'standing' ? formatDay(latest.publishedOn, lang, 'short') : null,
-      score: score?.score.toString() ?? null,
-      finalScore: score?.finalScore?.toString() ?? null,
-    }))
-  const place = {
-    ...pageHead(t('openness.way.addresses'), ...above),
-    lead: t('openness.lead.addresses'),
-    empty: {why: t('openness.public.none'), todo: null, action: null},
-  }
-  const badge = ({state}: {state: string}) => ({
-    tone: state === 'standing' ? 'good' : 'neutral',
-    label: t(`openness.state.${state}`),
-  })
-  return listPage(
-    place,
-    'dutyItem.field.title',
-    rows,
-    [
-      {label: 'dutyItem.field.state', of: badge},
-      {label: 'dutyItem.field.publishedOn', of: ({publishedOn}) => publishedOn, as: 'nowrap'},
-      {label: 'dutyItem.field.score', of: ({score}) => score, as: 'number'},
-      {label: 'dutyItem.field.finalScore', of: ({finalScore}) => finalScore, as: 'number'},
-    ],
-    t,
-  )
 }

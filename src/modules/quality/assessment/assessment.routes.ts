@@ -1,26 +1,23 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {notFound, orNotFound, pluckIds} from '#lib'
-import {listApprovalRequestSummaries, listOwnAuditUnits} from '#modules/audit'
+import {listApprovalRequestSummaries} from '#modules/audit'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
-import {fiscalYearOf, formatDay} from '#thai'
+import {serveList} from '#services/lists'
+import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
   formGroup,
   getPageViewerContext,
   idParam,
   loadRecordPanels,
-  type PageViewerContext,
   parseQueryParams,
   type Routes,
   show,
   translatorFor,
 } from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
-import {buildAssessmentTimelinePanel} from '../cycle/cycle.page.ts'
 import {listAssessmentPreparationSteps} from '../cycle/cycle.store.ts'
-import type {AssessmentCycle} from '../cycle/cycle.ts'
 import {loadAssessmentCycle} from '../cycle/unit-cycle.ts'
 import {
   clearDepartedOwners,
@@ -28,11 +25,11 @@ import {
   readEarlierImprovements,
   readFollowUps,
 } from '../improvement/improvement.store.ts'
-import {qualityTabs} from '../quality-tabs.ts'
 import {loadUnitStandardsEdition} from '../standard/edition-choice.store.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {beginSelfAssessment, prepareExternalAssessment} from './assessment.actions.ts'
 import {assessmentFiscalYearField, assessmentStartDateField, externalAssessmentFields} from './assessment.fields.ts'
+import {assessmentList} from './assessment.list.ts'
 import {assessmentPage} from './assessment.page.ts'
 import {assessments, listUnitAssessments, visibleAssessments} from './assessment.store.ts'
 import {
@@ -44,7 +41,7 @@ import {
   isSelfAssessment,
 } from './assessment.ts'
 import {loadAuditUnit} from './assessment-forms.ts'
-import {assessmentBadge, assessmentListCrumbs, assessmentName} from './assessment-text.page.ts'
+import {assessmentListCrumbs} from './assessment-text.page.ts'
 import {
   type AssessmentComparisonFilter,
   assessmentComparisonFilters,
@@ -53,63 +50,12 @@ import {
 } from './comparison.page.ts'
 import {externalAssessmentKinds} from './external-kind.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
-import {calculateAssessmentResult} from './practice-score.ts'
 import {findPreviousLetter} from './previous-letter.ts'
 import {isQualityRatingScaleVerified} from './scale-caveat.ts'
-import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
-import {getManuallyEnteredVerdict} from './verdict.ts'
-
-type AssessmentsPageData = {
-  rows: readonly QualityAssessmentTable[]
-  scores: readonly PracticeScoreTable[]
-  /**
-   * The unit's external assessment cycle. Null for users who may see an assessment but not the unit's quality
-   * programme.
-   */
-  cycle: AssessmentCycle | null
-}
-
-/** Builds the list page `/audit/quality/assessments`. */
-function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, lang, today, t}: PageViewerContext) {
-  const byAssessment = Map.groupBy(scores, ({assessmentId}) => assessmentId)
-  const percentOf = (row: QualityAssessmentTable) =>
-    calculateAssessmentResult(byAssessment.get(row.id) ?? [], requireStandardsEdition(row.edition).scale)?.percent ??
-    null
-  return {
-    title: t('quality.nav'),
-    ...qualityTabs('assessments', ability, t),
-    begin: canSome(ability, 'prepare', 'QualityAssessment') ? `${assessmentsPath}/new` : null,
-    prepare: canSome(ability, 'edit', 'QualityAssessment') ? `${externalAssessmentsPath}/new` : null,
-    record: canSome(ability, 'edit', 'QualityAssessment') ? `${externalAssessmentsPath}/received-report` : null,
-    comparison:
-      canSome(ability, 'read', 'ImprovementAction') && rows.filter(({completedOn}) => completedOn !== null).length > 1
-        ? `${assessmentsPath}/comparison`
-        : null,
-    cycle: cycle && buildAssessmentTimelinePanel({cycle, rows}, {lang, today, t}),
-    items: rows.map((row) => ({
-      id: row.id,
-      href: assessmentPath(row.id),
-      name: assessmentName(row, lang, t),
-      kind: row.kind,
-      fiscalYear: row.fiscalYear,
-      badge: assessmentBadge(row, t),
-      conclusion: getManuallyEnteredVerdict(row, scores),
-      percent: row.completedOn === null ? null : (percentOf(row)?.toFixed(1) ?? null),
-      statedScore: row.statedScore,
-      completedOn: row.completedOn === null ? null : formatDay(row.completedOn, lang, 'short'),
-    })),
-    next: null,
-    total: rows.length,
-    empty: {why: t('assessment.none'), todo: t('assessment.noneTodo'), action: null},
-  }
-}
+import type {QualityAssessmentTable} from './tables.ts'
 
 export function assessmentRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: assessmentsPath,
-    view: 'quality/assessment/index',
-    page: (ctx) => loadAssessments(ctx, deps),
-  })
+  serveList(router, deps, assessmentList)
   newAssessmentRoutes(router, deps)
   router.get(`${assessmentsPath}/comparison`, (ctx) => showComparison(ctx, deps))
   router.get(`${assessmentsPath}/:id`, (ctx) => showAssessment(ctx, deps))
@@ -121,16 +67,6 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
  */
 export async function requireVisibleAssessment(ctx: Ctx, deps: Deps): Promise<QualityAssessmentTable> {
   return orNotFound(await assessments.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
-}
-
-async function loadAssessments(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'QualityAssessment')) throw notFound()
-  const rows = await visibleAssessments(deps.db, ability)
-  const scores = await scoresOfAssessments(deps.db, pluckIds(rows.filter(isAssessmentCompleted)))
-  const [unit] = await listOwnAuditUnits(deps.db, ability, 'read', 'ImprovementAction')
-  const cycle = unit ? await loadAssessmentCycle(deps, unit.id) : null
-  return assessmentsPage({rows, scores, cycle}, getPageViewerContext(ctx, deps))
 }
 
 /**

@@ -3,7 +3,7 @@ import {forbidden, notFound, orNotFound} from '#lib'
 import {requireOwnAuditUnit} from '#modules/audit'
 import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {loadTimeline, type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {type Day, formatDay} from '#thai'
 import {
   type Ctx,
@@ -21,7 +21,6 @@ import {
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {qualityTabs} from '../quality-tabs.ts'
 import {
   assessorFields,
   assessorWithdrawal,
@@ -29,7 +28,8 @@ import {
   recordWhetherOfficialIsAssessor,
   registerAssessor,
 } from './assessor.actions.ts'
-import {assessors, loadAssessorConflicts, visibleAssessors} from './assessor.store.ts'
+import {assessorList} from './assessor.list.ts'
+import {assessors, loadAssessorConflicts} from './assessor.store.ts'
 import {
   assessorPath,
   assessorSelectionState,
@@ -49,36 +49,6 @@ import type {AssessorConflict} from './conflict-of-interest.ts'
 import {selectionsOfAssessor} from './selection.store.ts'
 import {isAssessorOmittedFromReport} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
-
-type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): readonly AssessorConflict[]}
-
-/** Builds the list page `/audit/quality/assessors`. */
-function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageViewerContext) {
-  const canEdit = canSome(ability, 'edit', assessorSubject)
-  const add = canEdit ? `${assessorsPath}/new` : null
-  return {
-    title: t('assessor.many'),
-    lead: t('assessor.lead', {count: rows.length}),
-    ...qualityTabs('assessors', ability, t),
-    add,
-    items: rows.map((row) => ({
-      id: row.id,
-      href: assessorPath(row.id),
-      name: row.name,
-      office: row.office,
-      post: row.post,
-      qualifications: qualificationLabels(row, t),
-      badge: assessorIndependenceBadge(tiesOf(row), t),
-    })),
-    next: null,
-    total: rows.length,
-    empty: {
-      why: t('assessor.none'),
-      todo: canEdit ? t('assessor.noneTodo') : null,
-      action: add === null ? null : {label: t('assessor.form.new.title'), href: add},
-    },
-  }
-}
 
 type AssessorPageData = {
   row: AssessorTable
@@ -136,11 +106,7 @@ const assessorRoute = `${assessorsPath}/:id`
 
 /** The pages of the register of external assessors. */
 export function assessorRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: assessorsPath,
-    view: 'quality/assessor/index',
-    page: (ctx) => loadAssessors(ctx, deps),
-  })
+  serveList(router, deps, assessorList)
   formGroup(router, deps, {messages: 'assessor', above: (_, t) => assessorListCrumbs(t)})('new', {
     path: `${assessorsPath}/new`,
     postTo: assessorsPath,
@@ -199,17 +165,6 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
       recordWhetherOfficialIsAssessor(tx, id, official.id, {...input, version}),
     flash: 'assessor.said.settled',
   })
-}
-
-async function loadAssessors(ctx: Ctx, deps: Deps) {
-  const reader = getPageViewerContext(ctx, deps)
-  if (!canSome(reader.ability, 'read', assessorSubject)) throw notFound()
-  const rows = await visibleAssessors(deps.db, reader.ability)
-  const ties = new Map<string, Awaited<ReturnType<typeof loadAssessorConflicts>>>()
-  for (const [unitId, own] of Map.groupBy(rows, (row) => row.unitId))
-    ties.set(unitId, await loadAssessorConflicts(deps.db, unitId, own, reader.today))
-  const tiesOf = ({id, unitId}: AssessorTable) => ties.get(unitId)?.get(id) ?? []
-  return assessorsPage({rows, tiesOf}, reader)
 }
 
 async function showAssessor(ctx: Ctx, deps: Deps): Promise<void> {

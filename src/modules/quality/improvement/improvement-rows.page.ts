@@ -1,20 +1,30 @@
-import {formatDay} from '#thai'
+import {type Day, formatDay} from '#thai'
 import type {PageViewerContext} from '#web'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {improvementPath, isImprovementOverdue, isImprovementPlanned} from './improvement.ts'
 import type {EarlierImprovement, ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
-const tones = {open: 'info', done: 'attention', closed: 'good', carried: 'neutral'} as const
+/** The message key and the tone of each state that a reader sees, in order. */
+export const improvementProgress = {
+  late: {key: 'improvement.state.late', tone: 'attention'},
+  unplanned: {key: 'improvement.state.unplanned', tone: 'attention'},
+  open: {key: 'improvement.state.open', tone: 'info'},
+  done: {key: 'improvement.state.done', tone: 'attention'},
+  closed: {key: 'improvement.state.closed', tone: 'good'},
+  same: {key: 'improvement.followed.same', tone: 'neutral'},
+  carried: {key: 'improvement.state.carried', tone: 'neutral'},
+}
 
-export const improvementBadge = (row: ImprovementActionTable, {today, t}: Pick<PageViewerContext, 'today' | 't'>) =>
-  isImprovementOverdue(row, today)
-    ? {tone: 'attention', label: t('improvement.state.late')}
-    : row.state === 'open' && !isImprovementPlanned(row)
-      ? {tone: 'attention', label: t('improvement.state.unplanned')}
-      : {
-          tone: tones[row.state],
-          label: t(row.sameAsId ? 'improvement.followed.same' : `improvement.state.${row.state}`),
-        }
+export function getImprovementProgress(row: ImprovementActionTable, today: Day): keyof typeof improvementProgress {
+  if (isImprovementOverdue(row, today)) return 'late'
+  if (row.state === 'open' && !isImprovementPlanned(row)) return 'unplanned'
+  return row.sameAsId ? 'same' : row.state
+}
+
+export function improvementBadge(row: ImprovementActionTable, {today, t}: Pick<PageViewerContext, 'today' | 't'>) {
+  const {key, tone} = improvementProgress[getImprovementProgress(row, today)]
+  return {tone, label: t(key)}
+}
 
 /**
  * Builds the table rows for improvement actions. `followUps` are shown inline for an external assessor, who cannot open

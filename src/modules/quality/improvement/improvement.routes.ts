@@ -1,9 +1,9 @@
-import {type Action, can, canSome, type Deps} from '#core'
-import {conflict, notFound, orNotFound} from '#lib'
+import {type Action, can, type Deps} from '#core'
+import {conflict, orNotFound} from '#lib'
 import {createHasAuditorsCheck} from '#modules/audit'
 import {type listFileViews, listFileViewsByRecord} from '#services/files'
 import {loadTimeline, type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -15,19 +15,16 @@ import {
   getPageViewerContext,
   type PageViewerContext,
   pageHead,
-  parseQueryParams,
   type Routes,
   show,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {choiceFilter, readFilters} from '#web/fields'
 import {assessmentById, visibleAssessments} from '../assessment/assessment.store.ts'
 import {assessmentPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {isSelfVerificationBarred, loadAuditUnitStaffOptions} from '../colleagues.ts'
-import {qualityTabs} from '../quality-tabs.ts'
 import {
   duplicateImprovementFields,
   followUpImprovement,
@@ -39,8 +36,8 @@ import {
   verificationFields,
   verifyImprovement,
 } from './improvement.actions.ts'
+import {improvementList} from './improvement.list.ts'
 import {
-  clearDepartedOwners,
   improvements,
   listAssessmentImprovements,
   listImprovementFollowUps,
@@ -48,44 +45,9 @@ import {
   listVisibleImprovements,
   readDuplicateImprovements,
 } from './improvement.store.ts'
-import {
-  improvementPath,
-  improvementsPath,
-  isDuplicateOrCarryOverFollowUp,
-  isImprovementActive,
-  isImprovementOverdue,
-} from './improvement.ts'
-import {improvementBadge, improvementRows} from './improvement-rows.page.ts'
+import {improvementPath, improvementsPath, isDuplicateOrCarryOverFollowUp, isImprovementActive} from './improvement.ts'
+import {improvementBadge} from './improvement-rows.page.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
-
-type ShownList = 'standing' | 'closed'
-
-/** Builds the list page `/audit/quality/improvements`. */
-function improvementsPage(
-  rows: readonly ImprovementActionTable[],
-  sources: ReadonlyMap<string, string>,
-  which: ShownList,
-  reader: PageViewerContext,
-) {
-  const {ability, today, t} = reader
-  const late = rows.filter((row) => isImprovementOverdue(row, today)).length
-  return {
-    title: t('improvement.many'),
-    ...qualityTabs('improvements', ability, t),
-    lead: t(`improvement.lead.${which}`, {count: rows.length, late}),
-    other:
-      which === 'standing'
-        ? {label: t('improvement.list.closed'), href: `${improvementsPath}?show=closed`}
-        : {label: t('improvement.list.standing'), href: improvementsPath},
-    items: improvementRows(rows, reader).map((item, index) => ({
-      ...item,
-      notes: [sources.get(rows[index]?.assessmentId ?? '') ?? ''],
-    })),
-    next: null,
-    total: rows.length,
-    empty: {why: t(`improvement.none.${which}`), todo: t('improvement.noneTodo'), action: null},
-  }
-}
 
 type ImprovementPageData = {
   row: ImprovementActionTable
@@ -177,11 +139,7 @@ function improvementPage(
 const improvementRoute = `${improvementsPath}/:id`
 
 export function improvementRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: improvementsPath,
-    view: 'quality/improvement/index',
-    page: (ctx) => loadList(ctx, deps),
-  })
+  serveList(router, deps, improvementList)
   router.get(improvementRoute, (ctx) => showImprovement(ctx, deps))
   const form = formGroup<ImprovementActionTable>(router, deps, {
     messages: 'improvement',
@@ -271,11 +229,6 @@ function assertActive(row: ImprovementActionTable): void {
   if (!isImprovementActive(row)) throw conflict('improvement.problem.over')
 }
 
-const statesByList = {standing: ['open', 'done'], closed: ['closed']} as const satisfies Record<
-  ShownList,
-  ImprovementActionTable['state'][]
->
-
 /** Reads the names of the assessments from which recommendations come, by id. */
 async function readSourceNames(ctx: Ctx, {db}: Deps) {
   const rows = await visibleAssessments(db, ctx.state.caller.ability)
@@ -293,19 +246,6 @@ async function readDuplicateOptions(ctx: Ctx, deps: Deps, {id, unitId}: Improvem
       label: `${row.practice} ${row.remedy}`.trim(),
       help: `${sources.get(row.assessmentId)} · ${improvementBadge(row, getPageViewerContext(ctx, deps)).label}`,
     }))
-}
-
-async function loadList(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'ImprovementAction')) throw notFound()
-  const which: ShownList =
-    readFilters(parseQueryParams(ctx), {show: choiceFilter(['standing', 'closed'])}).show ?? 'standing'
-  const rows = await clearDepartedOwners(
-    deps.db,
-    await listVisibleImprovements(deps.db, ability, statesByList[which]),
-    deps.clock.today(),
-  )
-  return improvementsPage(rows, await readSourceNames(ctx, deps), which, getPageViewerContext(ctx, deps))
 }
 
 async function showImprovement(ctx: Ctx, deps: Deps): Promise<void> {

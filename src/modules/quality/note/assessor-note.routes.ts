@@ -1,6 +1,5 @@
 import {can, type Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {listRoutes} from '#services/lists'
 import {
   type Ctx,
   confirmButton,
@@ -9,6 +8,7 @@ import {
   type PageViewerContext,
   pageHead,
   type Routes,
+  show,
   withdrawalButton,
 } from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
@@ -66,7 +66,7 @@ const notesRoute = `${assessmentsPath}/:id/notes`
 
 /** Registers the pages for an assessor's private notes. The audit unit's staff get 'not found'. */
 export function noteRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: notesRoute, view: 'quality/note/index', page: (ctx) => loadNotes(ctx, deps)})
+  router.get(notesRoute, async (ctx) => show(ctx, deps, 'quality/note/index', await loadNotes(ctx, deps)))
   const form = formGroup(router, deps, {
     messages: 'assessor.note',
     flashOf: () => 'assessor.note.said.written',

@@ -158,7 +158,7 @@ test('the office can record an assessor’s score, its own explanation and the f
   await score('O16', {score: '25'})
   t.regex((await hr.get(open.address)).text, /62\.50/)
   const [first] = (await hr.getJson(`${open.address}/disclosures`)).json().items
-  t.like(first, {under: `${hr.url}/open/2570/O1`, score: '0', finalScore: '100'})
+  t.like(first, {cells: [{lines: [{text: `${hr.url}/open/2570/O1`}]}], score: 0, finalScore: 100})
   t.notRegex((await nobody.getJson('/open/2570/O1')).text, /ตารางแรก|score/)
 })
 

@@ -15,6 +15,7 @@ export const internalControlRouteAccess: Record<string, RouteAccess> = Object.fr
   ...pages(all, ''),
   // In the example province, the Treasury's auditee contact is also its contact for internal control.
   ...pages([...all, 'unit-contact'], '/assessments/:id', '/assessments/:id/print'),
+  ...pages(oversees, '/assessments', '/assessments/export.xlsx', '/risks', '/risks/export.xlsx'),
   ...pages(oversees, '/reports/:id', '/reports/:id/print/:form'),
   ...pages(oversees, '/plans/:id', '/plans/:id/print', '/plans/:id/results/print'),
   ...forms(keeps, 'reports', 'new', ':id/call', ':id/withdrawal', ':id/merge', ':id/proposal', ':id/sending'),

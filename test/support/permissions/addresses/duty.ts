@@ -15,6 +15,9 @@ export const buildFormAccess = (path: string, names: string[], may: RouteAccess)
 export const dutyRouteAccess: Record<string, RouteAccess> = {
   'GET /duties': dutyReaderAccounts,
   'GET /duties/late': dutyReaderAccounts,
+  'GET /duties/late/export.xlsx': dutyReaderAccounts,
+  'GET /duties/items': dutyReaderAccounts,
+  'GET /duties/items/export.xlsx': dutyReaderAccounts,
   'GET /duties/calendar': 'everybody',
   'GET /duties/years/:id': dutyReaderAccounts,
   'GET /duties/years/:id/print': dutyReaderAccounts,

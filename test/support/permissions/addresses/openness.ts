@@ -9,6 +9,7 @@ export const opennessRouteAccess: Record<string, RouteAccess> = {
   'GET /open/:year/:code': 'public',
   'GET /open/:year/:code/:file': 'public',
   'GET /duties/years/:id/disclosures': dutyReaderAccounts,
+  'GET /duties/years/:id/disclosures/export.xlsx': dutyReaderAccounts,
   ...buildFormAccess('/duties/years/:id', ['calendar', 'publication'], hr),
   ...buildFormAccess(
     '/duties/items/:id/disclosure',

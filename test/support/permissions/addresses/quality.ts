@@ -75,6 +75,7 @@ export const qualityRouteAccess: Record<string, RouteAccess> = {
   'POST /audit/quality/assessments/:id/steps/:step': works,
   'POST /audit/quality/assessments/:id/steps/:step/removal': works,
   'GET /audit/quality/improvements': sees,
+  'GET /audit/quality/improvements/export.xlsx': sees,
   'GET /audit/quality/improvements/:id': sees,
   'GET /audit/quality/improvements/:id/plan': heads,
   'POST /audit/quality/improvements/:id/plan': heads,

@@ -66,7 +66,8 @@ async function importList(office: SimulatedOffice, dice: StoryRandom, yearPath: 
   )
   const preview = await office.post('hr', `${yearPath}/workbook`, {}, buildCsvUpload(['ข้อ,ข้อมูล', ...rows]))
   await office.fill('hr', preview, {source: `คู่มือการประเมิน ITA ${year}`})
-  const items = await office.items<Item>('hr', `${yearPath}/disclosures`)
+  const listed = await office.items<Link & {title: string}>('hr', `${yearPath}/disclosures`)
+  const items = listed.map((item): Item => ({...item, code: item.title.split(' ')[0] ?? ''}))
   assert.equal(items.length, rows.length)
   return Object.fromEntries(Object.keys(wordings).map((subject, index) => [subject, items[index]])) as Items
 }

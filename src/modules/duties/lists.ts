@@ -1,0 +1,6 @@
+import type {List} from '#services/lists'
+import {conductBreachList} from './ethics/breach.list.ts'
+import {dutyItemList, lateDutyItemList} from './item/item.list.ts'
+import {disclosureList} from './openness/disclosure.list.ts'
+
+export const lists: List[] = [dutyItemList, lateDutyItemList, disclosureList, conductBreachList]
