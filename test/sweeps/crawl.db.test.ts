@@ -186,7 +186,7 @@ const byRecords: [RegExp, TestAccountName[]][] = [
   [/^\/agreements\/(dashboard|coverage)\//, ['governor', 'deputy-governor', 'hr-head', 'hr-officer']],
   [/^\/agreements\/dashboard\//, ['head-of-office', 'agency-clerk', 'unit-head']],
   [/^\/(integrity\/(complaints|cases|clocks)|duties\/control)(\/export\.xlsx)?$/, ['unit-contact']],
-  [/^\/audit\/(quality(\/standards|\/assessments)?|engagements(\/filters|\/export\.xlsx)?)$/, ['assessor']],
+  [/^\/audit\/(quality(\/standards|\/assessments)?|engagements(\/export\.xlsx)?)$/, ['assessor']],
   [
     /^\/audit(\/(plans|charter|long-term-plans|annual-reports|risk(\/grid|\/print)?|universe(\/filters|\/export\.xlsx)?))?$/,
     ['assessor'],

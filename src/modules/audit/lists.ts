@@ -1,4 +1,5 @@
 import type {List} from '#services/lists'
+import {fieldworkLists} from './fieldwork/lists.ts'
 import {findingList} from './follow-up/finding/board/board.list.ts'
 
-export const lists: List[] = [findingList]
+export const lists: List[] = [...fieldworkLists, findingList]

@@ -29,6 +29,7 @@ import {preparationRoutes} from './fieldwork/stage/preparation.routes.ts'
 import {reportingRoutes} from './fieldwork/stage/reporting.routes.ts'
 import {responsesRoutes} from './fieldwork/stage/responses.routes.ts'
 import {resultsRoutes} from './fieldwork/stage/results.routes.ts'
+import {auditorDaysList} from './fieldwork/team/auditor-days.list.ts'
 import {auditorRelativeRoutes} from './fieldwork/team/auditor-kin.routes.ts'
 import {teamRoutes} from './fieldwork/team/team.routes.ts'
 import {agencyReplyRoutes} from './follow-up/agency-reply/agency-reply.routes.ts'
@@ -82,6 +83,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   longTermItemRoutes(router, deps)
   auditorRoutes(router, deps)
   engagementRoutes(router, deps)
+  serveList(router, deps, auditorDaysList)
   auditNoticeRoutes(router, deps)
   engagementAgencyRoutes(router, deps)
   engagementStepRoutes(router, deps)

@@ -4,9 +4,10 @@
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, can, canSome, type Reader, translator, visible} from '#core'
 import {createIndexedSource, parseSearchCursor, type SearchSource} from '#services/search'
-import {bangkokDay, buildNormalisedSearchText, formatFiscalYear} from '#thai'
+import {bangkokDay, buildNormalisedSearchText, formatFiscalYear, type Lang} from '#thai'
+import {agenciesById} from './agencies.ts'
 import {agencyColumns, withAgencyName} from './agency.store.ts'
-import {isAgencyInformedSql} from './fieldwork/agency/engagement-agency.store.ts'
+import {isAgencyInformedSql, loadRoundAgencyIds} from './fieldwork/agency/engagement-agency.store.ts'
 import {engagementPath} from './fieldwork/engagement/engagement.ts'
 import {workingPaperPath} from './fieldwork/paper/working-paper.ts'
 import {distributionPath} from './fieldwork/report/distribution.ts'
@@ -43,6 +44,8 @@ const findings = createIndexedSource({
   }),
 })
 
+const contains = (word: string) => sql<SqlBool>`instr(${sql.ref('searchEntry.searchText')}, ${word}) > 0`
+
 /**
  * Finds the external audit bodies whose Thai or English name contains one of the search words. Each body is returned
  * with the search words that did not match its name.
@@ -68,7 +71,6 @@ const findingsByBody: SearchSource = {
     const bodies = bodiesNamedBy(question.words)
     if (bodies.length === 0) return []
     const start = parseSearchCursor(question)
-    const contains = (word: string) => sql<SqlBool>`instr(${sql.ref('searchEntry.searchText')}, ${word}) > 0`
     const rows = await db
       .selectFrom('finding')
       .innerJoin('searchEntry', 'searchEntry.id', 'finding.id')
@@ -101,39 +103,96 @@ const findingsByBody: SearchSource = {
   },
 }
 
+const selectEngagements = (db: Reader) =>
+  db
+    .selectFrom('engagement')
+    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .select(['engagement.id', 'engagement.unitId', 'title', 'fiscalYear', 'noticeLetter', 'notifiedOn', 'recordedAt'])
+    .select(['engagement.number', 'engagement.agencyId'])
+    .select(agencyColumns)
+    .where('engagement.destroyedOn', 'is', null)
+
+type FoundEngagement = Awaited<ReturnType<ReturnType<typeof selectEngagements>['execute']>>[number]
+
+const showEngagement = (row: FoundEngagement, ability: Ability, lang: Lang) => ({
+  href: (can(ability, 'read', 'Engagement', row) ? engagementPath : auditeeNoticePath)(row.id),
+  title: row.title,
+  // An agency does not learn which other agencies take part.
+  under: [
+    (can(ability, 'read', 'Engagement', row) || can(ability, 'read', 'AuditNotice', row)) &&
+      withAgencyName(row).agencyName,
+    formatFiscalYear(row.fiscalYear, lang),
+  ]
+    .filter(Boolean)
+    .join(' · '),
+})
+
+/** The SQL condition that the reader belongs to the agency of the row `part`, and that this agency knows of the audit. */
+const isInformedReader = (ability: Ability) =>
+  sql<SqlBool>`(${visible(ability, 'read', 'AuditNotice', 'part')} and ${isAgencyInformedSql})`
+
 const engagements = createIndexedSource({
   kind: 'engagements',
   part: 7,
   erasable: true,
   table: 'engagement',
-  rows: (db: Reader) =>
-    db
-      .selectFrom('engagement')
-      .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
-      .leftJoin('unit as above', 'above.id', 'agency.parentId')
-      .select(['engagement.id', 'engagement.unitId', 'title', 'fiscalYear', 'noticeLetter', 'notifiedOn', 'recordedAt'])
-      .select(['engagement.number', 'engagement.agencyId'])
-      .select(agencyColumns)
-      .where('engagement.destroyedOn', 'is', null),
+  rows: selectEngagements,
   follows: {Engagement: 'engagement.id', Unit: 'engagement.agencyId'},
   texts: (row) => [`${row.number}/${row.fiscalYear}`, row.title, row.unitName, row.noticeLetter],
   day: ({notifiedOn, recordedAt}) => notifiedOn ?? bangkokDay(recordedAt),
   may: (ability) => canSome(ability, 'read', 'Engagement') || canSome(ability, 'read', 'AuditNotice'),
   readable: (ability) =>
-    sql<SqlBool>`(${visible(ability, 'read', 'Engagement', 'engagement')} or exists (select 1 from engagement_agency part where part.engagement_id = engagement.id and ${visible(ability, 'read', 'AuditNotice', 'part')} and ${isAgencyInformedSql}))`,
-  show: (row, ability, lang) => ({
-    href: (can(ability, 'read', 'Engagement', row) ? engagementPath : auditeeNoticePath)(row.id),
-    title: row.title,
-    // An agency does not learn which other agencies take part.
-    under: [
-      (can(ability, 'read', 'Engagement', row) || can(ability, 'read', 'AuditNotice', row)) &&
-        withAgencyName(row).agencyName,
-      formatFiscalYear(row.fiscalYear, lang),
-    ]
-      .filter(Boolean)
-      .join(' · '),
-  }),
+    sql<SqlBool>`(${visible(ability, 'read', 'Engagement', 'engagement')} or exists (select 1 from engagement_agency part where part.engagement_id = engagement.id and ${isInformedReader(ability)}))`,
+  show: showEngagement,
 })
+
+/**
+ * Finds a round by the name of any of its agencies. These names are not in the index, because an agency that could search
+ * them would learn which others take part.
+ */
+const roundsByAgency: SearchSource = {
+  kind: 'engagements',
+  may: engagements.may,
+  async find(db, ability, question) {
+    const agencies = await agenciesById(db)
+    const rounds = await loadRoundAgencyIds(db)
+    const named = [...new Set([...rounds.values()].flat())].flatMap((id) => {
+      const name = buildNormalisedSearchText(agencies.get(id)?.name ?? '')
+      const remaining = question.words.filter((word) => !name.includes(word))
+      return remaining.length < question.words.length ? {id, remaining} : []
+    })
+    if (named.length === 0) return []
+    const start = parseSearchCursor(question)
+    const matchingParts = db
+      .selectFrom('engagementAgency as part')
+      .select('part.id')
+      .where(sql<SqlBool>`part.engagement_id = engagement.id and part.is_audited = 1 and part.withdrawn_on is null`)
+      .where(sql<SqlBool>`(${visible(ability, 'read', 'Engagement', 'engagement')} or ${isInformedReader(ability)})`)
+      .where((is) =>
+        is.or(named.map(({id, remaining}) => is.and([is('part.agencyId', '=', id), ...remaining.map(contains)]))),
+      )
+    const rows = await selectEngagements(db)
+      .innerJoin('searchEntry', 'searchEntry.id', 'engagement.id')
+      .select('searchEntry.onDay')
+      .where(({exists}) => exists(matchingParts))
+      .where('searchEntry.onDay', '>=', question.from ?? '')
+      .where('searchEntry.onDay', '<=', start.day)
+      .where((is) => is('searchEntry.onDay', '<', start.day).or('engagement.id', '<', start.id))
+      .orderBy('searchEntry.onDay', 'desc')
+      .orderBy('engagement.id', 'desc')
+      .limit(question.limit)
+      .execute()
+    return rows.map((row) => ({
+      ...showEngagement(row, ability, question.lang),
+      day: row.onDay,
+      place: row.onDay + row.id,
+      texts: can(ability, 'read', 'Engagement', row)
+        ? (rounds.get(row.id) ?? []).map((id) => agencies.get(id)?.name ?? null)
+        : [],
+    }))
+  },
+}
 
 const papers = createIndexedSource({
   kind: 'papers',
@@ -289,6 +348,7 @@ export const sources = [
   findingsByBody,
   agencyLetters,
   engagements,
+  roundsByAgency,
   papers,
   tortLetters,
   requestLetters,

@@ -20,7 +20,7 @@ test('the queries of long audit lists read an index in sort order, and sort at m
   const params = {today: '2027-01-15', from: null, limit: 51, severities: ['สูง']}
   await listEngagements(db, ability, [unitId], {year: 2570}, {before, limit: 51, planning: unitId})
   await listEngagementFiscalYears(db, ability, [unitId])
-  await listWorkingPapers(db, ability, {engagementId: idFromPath(engagement), unitId, after: 'A-0001.000'})
+  await listWorkingPapers(db, ability, {engagementId: idFromPath(engagement), unitId, after: 'A-0001.000'}, 51)
   await listBoardFindings(db, [unitId], {order: 'due'}, params)
   await listBoardFindings(db, [unitId], {order: 'age', what: 'overdue'}, params)
   const [list = '', years = '', papers = '', due = '', age = ''] = (await plans()).map((plan) => plan.join('\n'))

@@ -31,15 +31,9 @@ export const sortableListCases: ArrangedList[] = [
     '/appraisal/scores',
   ),
   ...main('secretary', '/meetings', '/resolutions', '/resolutions/tasks'),
-  ...main('chief-auditor', '/audit/engagements', '/audit/torts'),
+  ...main('chief-auditor', '/audit/torts'),
   ...main('centre-head', '/damrongtham/matters'),
-  ...further(
-    'hr-head',
-    '/personnel/liaison/letters',
-    '/duties/ethics/breaches',
-    '/compliance/rule-changes',
-    '/settings/words',
-  ),
+  ...further('hr-head', '/personnel/liaison/letters', '/compliance/rule-changes', '/settings/words'),
   ...further(
     'chief-auditor',
     '/recorded-later',

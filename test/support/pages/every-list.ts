@@ -8,10 +8,12 @@ import {signedInClient} from '../people.ts'
 
 export const modulesWithLists = modules.filter(({lists}) => lists)
 
-/** The tables that the first parameter of a list's path refers to, by the text before it. */
+/** The tables that the first parameter of a list's path refers to, by the text before it. A column can follow a dot. */
 const parentTables: Record<string, string> = {
+  '/audit/auditors': 'engagementMember.officialId',
   '/audit/engagements': 'engagement',
   '/committees': 'committee',
+  '/duties/years': 'duty',
   '/meetings': 'meeting',
   '/personnel/officials': 'official',
 }
@@ -23,8 +25,9 @@ const accounts = [...new Set([...widestReaders, ...demoPeople.map(({account}) =>
 async function listAddresses({db}: Deps, {path}: List): Promise<string[]> {
   const [before = '', after] = path.split(/\/:\w+/)
   if (after === undefined) return [path]
-  const table = parentTables[before] as 'official' | undefined
-  const rows = table ? await db.selectFrom(table).select('id').orderBy('id').limit(12).execute() : []
+  const [table, column = 'id'] = (parentTables[before]?.split('.') ?? []) as ['official'?, 'id'?]
+  const ids = table && db.selectFrom(table).select(`${column} as id`).distinct().orderBy(column).limit(12)
+  const rows = (await ids?.execute()) ?? []
   return rows.map(({id}) => `${before}/${id}${after}`)
 }
 

@@ -1,4 +1,5 @@
 import type {Deps} from '#core'
+import {fieldworkReports} from './audit-fieldwork.ts'
 import {band, dayCount, type ExpectedReports, fiscalYear, tally} from './expected.ts'
 
 const account = 'chief-auditor'
@@ -11,6 +12,7 @@ const readOpenFindings = async (db: Deps['db']) =>
   (await readIssuedFindings(db)).filter(({state}) => state !== 'closed')
 
 export const expectedReports: ExpectedReports = {
+  ...fieldworkReports,
   'followUp.reports.openByAge': {
     account,
     calculate: async (db, today) =>

@@ -161,6 +161,13 @@ export const periodReports: Record<string, PeriodReport> = {
     today: todaysNames('It is dated today, and names who is responsible now.'),
   },
   '/duties/control': {reader: 'control-secretary'},
+  ...all(
+    {reader: 'control-secretary', queries: () => [`is.fiscalYear=${closedYear}`]},
+    '/duties/control/assessments',
+    '/duties/control/assessments/export.xlsx',
+    '/duties/control/risks',
+    '/duties/control/risks/export.xlsx',
+  ),
   '/duties/control/plans/:id/results/print': {reader: 'control-secretary', ids: idsOf('riskPlan')},
 
   ...all(
@@ -182,6 +189,8 @@ export const periodReports: Record<string, PeriodReport> = {
     auditor,
     '/audit/engagements',
     '/audit/engagements/export.xlsx',
+    '/audit/auditor-days',
+    '/audit/auditor-days/export.xlsx',
     '/audit/universe',
     '/audit/universe/export.xlsx',
     '/audit/risk',
@@ -309,6 +318,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /appraisals/to-(assess|review) /audit /audits /audit/findings(/export.xlsx|/urgent)? /audit/torts(/export.xlsx)?
     /audit/quality(/improvements)? /compliance((/exceptions|/results)(/export.xlsx)?)? /committees
     /damrongtham(/links|/permissions)? /decisions(/folder|/folder/print|/paper|/proposed)? /duties/late
+    /duties/(items|items/export.xlsx|late/export.xlsx) /audit/quality/improvements/export.xlsx
     /duties/privacy /indicators /integrity/(clocks|own) /meetings/offers /mandates /personnel/leave
     /personnel/(correction-requests|officials/duplicates|officials/probations/unstarted|salary-rounds/amendments)
     /personnel/liaison(/keying|/keying/differences)? /resolutions/tasks(/export.xlsx)?`),
@@ -319,6 +329,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /duties/privacy/(activities|activities/print|breaches|disposals|holds|requests|retention)
     /integrity/((cases|complaints)(/export.xlsx)?|gift-policies|interests) /personnel/(certificates|salary-rounds/tables)
     /personnel/liaison/(comparisons|letters(/export.xlsx)?) /recorded-later(/comparisons|/mine)?(/export.xlsx)?
+    /audit/procedures/export.xlsx /duties/years/:id/disclosures/export.xlsx
     /registers /role-orders(/export.xlsx)? /trail`),
   'The rows of an auditee’s own ledger, which name nobody from the register.': /^\/audit\/engagements\/:id\/.*\.xlsx$/,
   'The document of one record. A draft follows today’s names, and `issued-papers.db.test.ts` proves that an issued one is frozen.':

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {scheduleJob} from '#services/jobs'
-import {listRoutes, sendSpreadsheetExport} from '#services/lists'
+import {sendSpreadsheetExport} from '#services/lists'
 import {formatBaht} from '#thai'
 import {
   type Ctx,
@@ -83,11 +83,9 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     flash: null,
     created: true,
   })
-  listRoutes(router, deps, {
-    path: `${ledgerRoute}/samples`,
-    view: 'audit/analysis/samples',
-    page: (ctx) => loadSamples(ctx, deps),
-  })
+  router.get(`${ledgerRoute}/samples`, async (ctx) =>
+    show(ctx, deps, 'audit/analysis/samples', await loadSamples(ctx, deps)),
+  )
   form('sample', {
     path: `${ledgerRoute}/samples/new`,
     postTo: `${ledgerRoute}/samples`,
@@ -175,12 +173,19 @@ async function loadSamples(ctx: Ctx, deps: Deps) {
 const rankingRoute = `${ledgerRoute}/ranking`
 
 function rankingRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: rankingRoute,
-    view: 'audit/analysis/ranking',
-    page: async (ctx) =>
-      rankingPage(deps.db, await loadLedgerContext(ctx, deps), parseQueryParams(ctx), getPageViewerContext(ctx, deps)),
-  })
+  router.get(rankingRoute, async (ctx) =>
+    show(
+      ctx,
+      deps,
+      'audit/analysis/ranking',
+      await rankingPage(
+        deps.db,
+        await loadLedgerContext(ctx, deps),
+        parseQueryParams(ctx),
+        getPageViewerContext(ctx, deps),
+      ),
+    ),
+  )
   router.get(`${rankingRoute}/rows.xlsx`, async (ctx) => {
     const sheet = await rankingSheet(
       deps.db,

@@ -1,8 +1,8 @@
 import type {Deps, Translate} from '#core'
 import {conflict, idPattern, notFound, orNotFound, pluckIds} from '#lib'
 import {scheduleJob} from '#services/jobs'
-import {listRoutes, sendSpreadsheetExport} from '#services/lists'
-import {type Ctx, field, formGroup, getPageViewerContext, parseQueryParams, type Routes} from '#web'
+import {sendSpreadsheetExport} from '#services/lists'
+import {type Ctx, field, formGroup, getPageViewerContext, parseQueryParams, type Routes, show} from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
 import {workingPaperRoute} from '../../fieldwork/paper/paper-route.ts'
 import {loadEngagementForWorkingPapers, loadWorkingPaper} from '../../fieldwork/paper/read-paper.ts'
@@ -93,7 +93,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     redirect: (id, {ledger}) => workingPaperPath({engagementId: ledger.engagementId, id}),
     flash: 'analysis.said.inPaper',
   })
-  listRoutes(router, deps, {path: resultRoute, view: 'audit/analysis/result', page: (ctx) => loadResult(ctx, deps)})
+  router.get(resultRoute, async (ctx) => show(ctx, deps, 'audit/analysis/result', await loadResult(ctx, deps)))
   router.get(`${resultRoute}/hits.xlsx`, (ctx) => sendHits(ctx, deps))
   const button = formGroup(router, deps, {messages: 'analysis'})
   button('export', {

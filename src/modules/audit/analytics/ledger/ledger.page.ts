@@ -1,4 +1,4 @@
-// The ledger pages: an engagement's list of ledgers, and each ledger's column mapping, totals and rows.
+// The page of a ledger: its column mapping, totals and rows.
 import type {Translate} from '#core'
 import {type Message, readJson} from '#lib'
 import {formatRowPositions} from '#lib/tables'
@@ -7,10 +7,10 @@ import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import type {buildImportPanel} from '#services/imports'
 import {isJobActive, type JobProgress} from '#services/jobs'
 import {formatBaht, formatDay, formatWithCommas, type Lang} from '#thai'
-import {buildPager, callout, confirmButton, listPage, optionalFact, type PageViewerContext, pageHead} from '#web'
+import {buildPager, callout, confirmButton, optionalFact, type PageViewerContext, pageHead} from '#web'
 import {engagementPath, engagementsPath} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
-import {getWorkingPaperReadOnlyReason, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
+import {workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {listLedgerDependants} from './ledger.store.ts'
 import {
@@ -164,7 +164,7 @@ export const ledgerListCrumbs = ({id, title}: Pick<Engagement, 'id' | 'title'>, 
   {label: t('ledger.many'), href: ledgersPath(id)},
 ]
 
-function buildLedgerBadge(ledger: LedgerTable, t: Translate) {
+export function buildLedgerBadge(ledger: LedgerTable, t: Translate) {
   if (ledger.state !== 'confirmed') return {tone: 'neutral', label: t(`ledger.state.${ledger.state}`)}
   return isLedgerReconciled(ledger, ledger)
     ? {tone: 'good', label: t('ledger.tied')}
@@ -181,44 +181,6 @@ export const formatLedgerTotals = (ledger: LedgerTable, t: Translate): string =>
     total: ledger.total ?? 0,
     column: ledgerFieldLabel(ledger, getLedgerReconciliationField(parseLedgerFields(ledger)), t),
   })
-
-export function ledgersPage(
-  {engagement, writes}: {engagement: Engagement; writes: boolean},
-  rows: readonly LedgerTable[],
-  t: Translate,
-) {
-  const why = getWorkingPaperReadOnlyReason(engagement)
-  const place = {
-    ...pageHead(t('ledger.many'), ...ledgerListCrumbs(engagement, t).slice(0, -1)),
-    lead: t('ledger.lead'),
-    add: writes ? `${ledgersPath(engagement.id)}/new` : null,
-    addLabel: t('ledger.add'),
-    empty: {why: t('ledger.none'), todo: why && t(why.key), action: null},
-  }
-  const items = rows.map((row) => ({
-    href: ledgerPath(row),
-    name: row.title,
-    under: `${t(`ledger.kind.${row.kind}`)} · ${row.fileName}`,
-    count: row.rowCount,
-    total: row.total,
-    state: buildLedgerBadge(row, t),
-  }))
-  return listPage(
-    place,
-    'ledger.one',
-    items,
-    [
-      {
-        label: 'ledger.field.rowCount',
-        of: ({count}) => (count === null ? null : formatWithCommas(count)),
-        as: 'number',
-      },
-      {label: 'ledger.totalInBaht', of: ({total}) => (total === null ? null : formatBaht(total)), as: 'number'},
-      {label: 'ledger.stateLabel', of: ({state}) => state, as: 'nowrap'},
-    ],
-    t,
-  )
-}
 
 /** The ledger properties needed to display its rows on screen, in print and in a workbook. */
 type LedgerLayout = Pick<LedgerTable, 'kind' | 'fields' | 'sheets'>

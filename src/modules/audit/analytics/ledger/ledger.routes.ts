@@ -4,14 +4,14 @@ import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {buildImportFormOptions, buildImportPanel, findUploadedTable} from '#services/imports'
 import {isJobActive, loadJobProgress} from '#services/jobs'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {
   type Ctx,
   formGroup,
   getPageViewerContext,
   type Input,
   type Routes,
-  translatorFor,
+  show,
   withdrawalButton,
   withdrawalForm,
 } from '#web'
@@ -27,13 +27,13 @@ import {
   unconfirmedLedgerWithdrawal,
 } from './ledger.actions.ts'
 import {ledgerReconciliationFields, ledgerUploadFields, validateLedgerReconciliation} from './ledger.fields.ts'
+import {ledgerList} from './ledger.list.ts'
 import {
   buildLedgerDependantLinks,
   formatLedgerTotals,
   ledgerListCrumbs,
   ledgerPage,
   ledgerRowsPerPage,
-  ledgersPage,
 } from './ledger.page.ts'
 import {ledgers, listLedgerDependants, listLedgerRowsAfter} from './ledger.store.ts'
 import {ledgerPath} from './ledger.ts'
@@ -61,7 +61,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     ctx.status = 303
     ctx.redirect(ledgerPath(await loadRequestedLedger(ctx, deps)))
   })
-  listRoutes(router, deps, {path: ledgersRoute, page: (ctx) => loadList(ctx, deps)})
+  serveList(router, deps, ledgerList)
   form('new', {
     path: `${ledgersRoute}/new`,
     requireOpen: assertPapersWritable,
@@ -79,7 +79,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     ),
     questions: ({id}, _, ctx) => askAboutRepeatedFile(deps, ctx, id),
   })
-  listRoutes(router, deps, {path: ledgerRoute, view: 'audit/ledger/show', page: (ctx) => loadLedger(ctx, deps)})
+  router.get(ledgerRoute, async (ctx) => show(ctx, deps, 'audit/ledger/show', await loadLedger(ctx, deps)))
   form('tie', {
     path: `${ledgerRoute}/confirmation`,
     async load(ctx: Ctx) {
@@ -143,12 +143,6 @@ async function loadRequestedLedger(ctx: Ctx, {db}: Deps): Promise<LedgerTable> {
   const ledger = idPattern.test(ledgerId) ? await ledgers.one(db, ctx.state.caller.ability, ledgerId) : undefined
   if (!ledger || (id ?? ledger.engagementId) !== ledger.engagementId) throw notFound()
   return ledger
-}
-
-async function loadList(ctx: Ctx, deps: Deps) {
-  const file = await loadEngagementHeaderWithAccess(ctx, deps)
-  const all = ledgers.all(deps.db, ctx.state.caller.ability).where('engagementId', '=', file.engagement.id)
-  return ledgersPage(file, await all.orderBy('id').execute(), translatorFor(ctx))
 }
 
 async function loadLedger(ctx: Ctx, deps: Deps) {

@@ -36,8 +36,8 @@ const steps = {
   notifiedOn: 'notified_on',
 } as const
 
-export type EngagementStep = keyof typeof steps
-export const engagementStepColumns = Object.keys(steps) as EngagementStep[]
+type EngagementStep = keyof typeof steps
+const engagementStepColumns = Object.keys(steps) as EngagementStep[]
 
 const stepCaseBranches = engagementStepColumns.map((step) => `when ${steps[step]} is not null then '${step}'`)
 
@@ -61,10 +61,10 @@ export type ListedEngagement = Pick<
   ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
 
 /**
- * The filter of the engagement list. `officialId` selects engagements whose current team includes that official. With
- * `isAllYears`, `year` is the current year and selects nothing.
+ * The filter of the engagement list. `officialId` selects engagements whose current team includes that official, and
+ * `agencyId` those that audit that agency. With `isAllYears`, `year` is the current year and selects nothing.
  */
-export type EngagementFilter = {year: number; isAllYears?: true; state?: string; officialId?: string}
+export type EngagementFilter = {year: number; isAllYears?: true; state?: string; officialId?: string; agencyId?: string}
 
 type Condition = readonly [text: string, ...values: (string | number)[]]
 
@@ -105,6 +105,9 @@ function buildAccessCondition(db: Reader, ability: Ability, units: readonly stri
 
 const onTeam = `exists (select engagement_member.id from engagement_member
   where engagement_member.engagement_id = engagement.id and official_id = ? and to_day is null)`
+
+const auditsAgency = `exists (select part.id from engagement_agency as part
+  where part.engagement_id = engagement.id and part.agency_id = ? and is_audited = 1 and withdrawn_on is null)`
 
 /**
  * Builds recursive SQL that lists a unit's distinct fiscal years with one index lookup per year. A plain `distinct`
@@ -163,7 +166,7 @@ export const listAllUnopenedPlanItems = cached((db: Reader, year: number) =>
  * Values for the whole list page, such as the number of plan items without an engagement (`unopened`). The query
  * repeats them in every row, to avoid extra round trips to the database.
  */
-type PageSummaryColumns = {years: string; unopened: number}
+export type PageSummaryColumns = {years: string; unopened: number}
 
 type PageCursor = {before: string | null; limit: number}
 
@@ -176,7 +179,7 @@ export async function listEngagements(
   db: Reader,
   ability: Ability,
   units: readonly string[],
-  {year, isAllYears, state, officialId}: EngagementFilter,
+  {year, isAllYears, state, officialId, agencyId}: EngagementFilter,
   {before, limit, planning}: PageCursor & {planning: string | null},
 ): Promise<(ListedEngagement & PageSummaryColumns)[]> {
   const reached = getAccessCondition(db, ability, units)
@@ -185,6 +188,7 @@ export async function listEngagements(
   if (!isAllYears) conditions.push(['fiscal_year = ?', year])
   if (state !== undefined) conditions.push(['state = ?', state])
   if (officialId !== undefined) conditions.push([onTeam, officialId])
+  if (agencyId !== undefined) conditions.push([auditsAgency, agencyId])
   if (before !== null) conditions.push(['id < ?', before])
   const where = conditions.map(([text]) => text).join(' and ')
   const [years, ...ofYears] = buildYearsQuery(db, reached)
@@ -220,10 +224,11 @@ export const countEngagementsByState = (db: Reader, ability: Ability, year: numb
 function engagementsBefore(
   db: Reader,
   ability: Ability,
-  {year, state, officialId}: EngagementFilter,
+  {year, state, officialId, agencyId}: EngagementFilter,
   isCarried: boolean,
 ) {
   const teams = db.selectFrom('engagementMember').select('engagementId').where('toDay', 'is', null)
+  const audited = db.selectFrom('engagementAgency').where('isAudited', '=', 1).where('withdrawnOn', 'is', null)
   const carried = db
     .selectFrom('planItem')
     .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
@@ -240,6 +245,9 @@ function engagementsBefore(
     .$if(state !== undefined, (query) => query.where('engagement.state', '=', state as EngagementTable['state']))
     .$if(officialId !== undefined, (query) =>
       query.where('engagement.id', 'in', teams.where('officialId', '=', officialId ?? '')),
+    )
+    .$if(agencyId !== undefined, (query) =>
+      query.where('engagement.id', 'in', audited.select('engagementId').where('agencyId', '=', agencyId ?? '')),
     )
 }
 
@@ -287,8 +295,8 @@ export async function listEngagementFiscalYears(
   return latestFirst((await rawQuery<{year: number}>(db, text, values)).map(({year}) => year))
 }
 
-/** Parses the fiscal years that have engagements from a row of `listEngagements`, latest first. */
-export const parseEngagementYears = ({years}: PageSummaryColumns): number[] => latestFirst(years.split(',').map(Number))
+/** Parses the fiscal years that have engagements from the column `years` of `listEngagements`, latest first. */
+export const parseEngagementYears = (years: string): number[] => latestFirst(years.split(',').map(Number))
 
 type PlannedItem = Pick<
   PlanItemTable,

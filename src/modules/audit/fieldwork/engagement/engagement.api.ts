@@ -2,15 +2,14 @@
 
 import {z} from 'zod'
 import {orNotFound} from '#lib'
-import {type ApiRequest, input, listOperation, output, readOperation} from '#services/api'
-import {loadAgenciesOfYear} from '../../agencies.ts'
+import {type ApiRequest, input, listOperation, openDeclaredList, output, readOperation} from '#services/api'
 import {auditKinds} from '../../audit-kind.ts'
 import {listAuditedAgencies} from '../agency/engagement-agency.store.ts'
+import {engagementList} from './engagement.list.ts'
 import {findEngagementIncludingDestroyed, listEngagementObjectives} from './engagement.store.ts'
-import {engagementPath, engagementsPath} from './engagement.ts'
-import {buildEngagementListSource, resolveEngagementList} from './engagement-list.source.ts'
+import {engagementPath, engagementStates, engagementsPath} from './engagement.ts'
+import type {EngagementListRow} from './engagement-list.columns.ts'
 import type {ListedEngagement} from './engagement-list.store.ts'
-import {engagementStates} from './engagements.page.ts'
 
 const {text, date} = output
 
@@ -48,17 +47,12 @@ const listEngagementsOperation = listOperation({
     .extend({steppedOn: date.nullable().describe('The day of its latest step; null while it is only planned.')})
     .meta({id: 'EngagementItem'}),
   async open(request) {
-    const {db} = request.deps
-    const sent = Object.fromEntries(Object.entries(request.query).map(([name, value]) => [name, String(value)]))
-    const {unitIds, filter} = await resolveEngagementList(db, request, sent)
-    const agencies = await loadAgenciesOfYear(db, filter.year)
+    const {source} = await openDeclaredList(engagementList, request)
+    const agencyName = source.columns.find(({name}) => name === 'agency')?.valueLabel ?? String
     return {
-      source: await buildEngagementListSource(db, request, unitIds, filter),
-      present: (rows: readonly ListedEngagement[]) => ({
-        items: rows.map((row) => ({
-          ...presentHead(row, agencies.get(row.agencyId)?.name ?? ''),
-          steppedOn: row.steppedOn,
-        })),
+      source,
+      present: (rows: readonly EngagementListRow[]) => ({
+        items: rows.map((row) => ({...presentHead(row, agencyName(row.agencyId)), steppedOn: row.steppedOn})),
       }),
     }
   },

@@ -1,31 +1,24 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {
-  buildUnfinishedWorkLinks,
   type Ctx,
   field,
   formGroup,
   getPageViewerContext,
   idParam,
   loadRecordPanels,
-  parseQueryParams,
   type Routes,
   show,
-  translatorFor,
   withdrawalButton,
 } from '#web'
-import {agencyOptions, listAuditableAgencies, loadAgenciesOfYear} from '../../agencies.ts'
+import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
 import {findOpenResponseDueDate} from '../../follow-up/finding/step/step.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
-import {visibleAuditors} from '../../planning/auditor/auditor.store.ts'
-import {listPlanItemAgencyIds} from '../../planning/plan/annual-audit-plan.ts'
 import {findPathToMakeRoom} from '../../planning/schedule/proposal/proposal.offers.ts'
 import {loadAgenciesCard, loadVisitWarnings} from '../agency/engagement-agency.page.ts'
-import {loadBriefAgencyFormatter} from '../agency/engagement-agency.store.ts'
-import {formatAgenciesBriefly} from '../agency/engagement-agency.ts'
 import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {
   addObjective,
@@ -39,87 +32,13 @@ import {
   recordConsultingAgreement,
 } from './engagement.actions.ts'
 import {consultingAgreementFields, engagementPlanFields, specialEngagementFields} from './engagement.fields.ts'
+import {engagementList} from './engagement.list.ts'
 import {engagementPage} from './engagement.page.ts'
 import {type EngagementRow, findEngagementIncludingDestroyed, listEngagementObjectives} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
-import {buildEngagementListSource, resolveEngagementList} from './engagement-list.source.ts'
-import {
-  listCarriedOverEngagements,
-  listEngagementFiscalYears,
-  listEngagements,
-  listUnopenedPlanItems,
-  parseEngagementYears,
-} from './engagement-list.store.ts'
-import {engagementFilters, engagementsPage, engagementsPageSize} from './engagements.page.ts'
 import {lastAuditPanels, suggestScopeFromLastAudit} from './last-audit.panel.ts'
 import {listEngagementApprovalRequests, readEngagementWithRelatedRecords} from './read-engagement.ts'
-import {listUnfinishedEarlierAudits} from './still-open.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
-
-const readListRequest = (ctx: Ctx, deps: Deps) =>
-  resolveEngagementList(deps.db, getPageViewerContext(ctx, deps), parseQueryParams(ctx))
-
-async function loadPage(ctx: Ctx, deps: Deps) {
-  const {db} = deps
-  const {ability, actor} = ctx.state.caller
-  const {unit, unitIds, filter, before} = await readListRequest(ctx, deps)
-  const planning = unit?.id ?? null
-  const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: engagementsPageSize + 1, planning})
-  const [first] = rows
-  const reader = getPageViewerContext(ctx, deps)
-  const list = await applyListSortAndGrouping(ctx, await buildEngagementListSource(db, reader, unitIds, filter), {
-    pageSize: engagementsPageSize,
-  })
-  const agencies = await loadAgenciesOfYear(db, filter.year)
-  const showsYearWork = before === null && !list.rows && !filter.isAllYears
-  const unopened =
-    unit && !filter.isAllYears && first?.unopened !== 0 ? await listUnopenedPlanItems(db, unit.id, filter.year) : []
-  const read = {
-    filter,
-    before,
-    rows: list.rows ?? rows,
-    carried: showsYearWork ? await listCarriedOverEngagements(db, ability, filter) : [],
-    agencies,
-    formatAgencies: await loadBriefAgencyFormatter(db),
-    years: first ? parseEngagementYears(first) : await listEngagementFiscalYears(db, ability, unitIds),
-    outside: !unit,
-    unopened: unopened.map((item) => ({
-      ...item,
-      agencyName: formatAgenciesBriefly(
-        agencies.get(item.agencyId)?.name ?? '',
-        listPlanItemAgencyIds(item).length - 1,
-      ),
-    })),
-    leads: unit !== undefined && can(ability, 'lead', 'Engagement', unit),
-    auditors: unit && filter.officialId !== undefined ? await visibleAuditors(db, ability) : [],
-    ownId: actor.officialId,
-  }
-  const earlier = showsYearWork ? await listUnfinishedEarlierAudits(db, planning, filter, reader) : null
-  const {allYears, ...page} = engagementsPage(read, reader)
-  // The cards for unopened plan items and earlier years' work are below the list, so these links make them visible
-  // without scrolling.
-  const quickFilters = [
-    {label: reader.t('engagement.unopened'), href: '#unopened', value: page.unopened.length},
-    ...buildUnfinishedWorkLinks(earlier),
-  ].filter(({value}) => value > 0)
-  const exportLink = buildListExportLink(ctx, page.items)
-  const years = {years: list.keptIn(page.years), yearLinks: list.keptIn([allYears, ...page.years])}
-  return list.complete({...page, ...years, earlier, quickFilters, export: exportLink})
-}
-
-async function loadSheet(ctx: Ctx, deps: Deps) {
-  const {unitIds, filter} = await readListRequest(ctx, deps)
-  const source = await buildEngagementListSource(deps.db, getPageViewerContext(ctx, deps), unitIds, filter)
-  return buildListExport(ctx, deps, {title: 'engagement.many', source, event: 'audit.engagements.exported'})
-}
-
-async function loadFilters(ctx: Ctx, deps: Deps) {
-  const {ability, actor} = ctx.state.caller
-  const {unit, filter} = await readListRequest(ctx, deps)
-  const auditors = unit ? await visibleAuditors(deps.db, ability) : []
-  const read = {filter, auditors, ownId: actor.officialId}
-  return engagementFilters(read, translatorFor(ctx))
-}
 
 const engagementRoute = `${engagementsPath}/:id`
 
@@ -138,13 +57,7 @@ export const createEngagementLoader = (deps: Deps, action: Action<'Engagement'>)
 }
 
 export function engagementRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: engagementsPath,
-    view: 'audit/engagement/index',
-    page: (ctx) => loadPage(ctx, deps),
-    filters: (ctx) => loadFilters(ctx, deps),
-    sheet: (ctx) => loadSheet(ctx, deps),
-  })
+  serveList(router, deps, engagementList)
   openingRoutes(router, deps)
   router.get(engagementRoute, (ctx) => showEngagement(ctx, deps))
   const load = createEngagementLoader(deps, 'work')

@@ -18,6 +18,8 @@ export const assuranceEngagementStates = [
   'closed',
 ] as const satisfies readonly EngagementState[]
 
+export const engagementStates = [...assuranceEngagementStates, 'cancelled'] as const
+
 /**
  * The statuses of a consulting engagement, in order. It has no work programme and no findings, so it skips those
  * stages.

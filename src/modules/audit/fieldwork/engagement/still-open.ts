@@ -20,7 +20,7 @@ export const listUnfinishedEarlierAudits = (
     const year = filter.year - 1
     const [open, unopened] = await Promise.all([
       listEarlierOpenEngagements(db, ability, filter),
-      unitId && !filter.state && !filter.officialId ? listUnopenedPlanItems(db, unitId, year) : [],
+      unitId && !filter.state && !filter.officialId && !filter.agencyId ? listUnopenedPlanItems(db, unitId, year) : [],
     ])
     const itemOf = (row: (typeof open)[number]) => ({
       label: row.title,

@@ -1,6 +1,8 @@
 // The tab bar of the fieldwork pages. The audit planning pages have a separate tab bar.
 import {type Ability, canSome, type Translate} from '#core'
+import {buildFiscalYearTabs} from '../../planning/universe/universe.page.ts'
 import {engagementsPath} from './engagement.ts'
+import type {EngagementFilter} from './engagement-list.store.ts'
 
 const tabDefinitions = [
   {tab: 'engagements', href: engagementsPath, needs: 'Engagement'},
@@ -25,3 +27,14 @@ export const fieldworkTabs = (current: FieldworkTab, ability: Ability, t: Transl
     .filter(({needs}) => canSome(ability, 'read', needs))
     .map(({tab, href}) => ({label: t(`engagement.tab.${tab}`), href, current: tab === current})),
 })
+
+/** Builds the links of a list's year selector: all years, and the latest years that have engagements. */
+export const buildEngagementYearLinks = (
+  path: string,
+  {year, isAllYears}: EngagementFilter,
+  known: readonly number[],
+  t: Translate,
+) => [
+  {label: t('engagement.allYears'), href: `${path}?year=all`, current: isAllYears === true},
+  ...buildFiscalYearTabs(path, year, known).map((tab) => ({...tab, current: tab.current && !isAllYears})),
+]

@@ -4,7 +4,6 @@ import {can, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {headingBlock, textBlock} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {listRoutes} from '#services/lists'
 import {loadOfficeNames} from '#services/signatures'
 import {formatDay} from '#thai'
 import {
@@ -15,6 +14,7 @@ import {
   type PageViewerContextWithActor,
   pageHead,
   type Routes,
+  show,
   withdrawalButton,
 } from '#web'
 import {withAgencyNamesAsOf} from '../agency/engagement-agency.store.ts'
@@ -137,7 +137,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
       {label: t('programme.meeting.many'), href: meetingsPath(row.id)},
     ],
   })
-  listRoutes(router, deps, {path: base, view: 'audit/meeting/index', page: (ctx) => loadMeetings(ctx, deps)})
+  router.get(base, async (ctx) => show(ctx, deps, 'audit/meeting/index', await loadMeetings(ctx, deps)))
   form('new', {
     path: `${base}/new`,
     postTo: base,

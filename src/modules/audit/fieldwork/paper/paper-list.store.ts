@@ -88,17 +88,16 @@ const buildListQuery = (db: Reader, where: string, limit: number) =>
     ),
   )
 
-export const workingPapersPageSize = 50
-
-/** Lists one page of working papers after the sort key `query.after`, plus one extra row if there is a next page. */
+/** Lists the working papers after the sort key `query.after`. */
 export async function listWorkingPapers(
   db: Reader,
   ability: Ability,
   query: WorkingPaperListQuery,
+  limit: number,
 ): Promise<ListedWorkingPaper[]> {
   if (!canAccessAllMatchingRows(ability, 'read', 'WorkingPaper', query)) return []
   const {where, values} = buildConditions(query)
-  return runConcatenatedQuery(db, buildListQuery(db, where, workingPapersPageSize + 1), values)
+  return runConcatenatedQuery(db, buildListQuery(db, where, limit), values)
 }
 
 type EngagementScope = Pick<WorkingPaperListQuery, 'engagementId' | 'unitId'>

@@ -3,10 +3,9 @@ import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {showDocument, showDraftDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {loadOfficeNames} from '#services/signatures'
 import {type Ctx, correctionReason, field, formGroup, getPageViewerContext, idParam, type Routes, show} from '#web'
-import {choiceFilter, idFilter, readFilters} from '#web/fields'
 import {buildAttachedResultBlocks, buildAttachedResultViews} from '../../analytics/analysis/attached-results.page.ts'
 import {buildTickSheetPrintBlocks, loadTickSheetSummaries} from '../../analytics/sampling/tick-sheet.page.ts'
 import {tickSheetRoutes} from '../../analytics/sampling/tick-sheet.routes.ts'
@@ -14,14 +13,8 @@ import {buildNotesForSigner} from '../../signer-notes.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {crossReferencedRecordPath, formatCrossReferencedRecord} from './cross-reference.page.ts'
 import {type CrossReferencedRecord, listReferenceableRecords} from './cross-reference.store.ts'
-import {type WorkingPaperFilter, workingPaperListCrumbs, workingPapersPage} from './paper-index.page.ts'
-import {
-  countWorkingPapersByState,
-  listAllWorkingPapers,
-  listWorkingPapers,
-  selectWorkingPaperCounts,
-  workingPapersPageSize,
-} from './paper-list.store.ts'
+import {workingPaperListCrumbs} from './paper-index.page.ts'
+import {listAllWorkingPapers} from './paper-list.store.ts'
 import {buildWorkingPaperIndexPrint, buildWorkingPaperPrint} from './paper-print.page.ts'
 import {
   createWorkingPaperFormGroup,
@@ -33,15 +26,15 @@ import {addReviewNote, answerReviewNote, clearReviewNote, withdrawReviewNote} fr
 import {
   assertCanEditWorkingPapers,
   loadEngagementForWorkingPapers,
-  loadEngagementHeaderWithAccess,
   loadWorkingPaperDetails,
   loadWorkingPaperWithEngagement,
 } from './read-paper.ts'
 import {sampleRoutes} from './sample.routes.ts'
 import {addCrossReference, removeCrossReference} from './working-paper.actions.ts'
+import {workingPaperList} from './working-paper.list.ts'
 import {workingPaperPage} from './working-paper.page.ts'
 import {findVisibleWorkingPaperById, listReviewNotes} from './working-paper.store.ts'
-import {workingPaperPath, workingPaperStates} from './working-paper.ts'
+import {workingPaperPath} from './working-paper.ts'
 import {evidenceRoutes, workingPaperFormRoutes} from './working-paper-form.routes.ts'
 
 const noteRoute = `${workingPaperRoute}/notes/:noteId`
@@ -106,7 +99,7 @@ function reviewNoteRoutes(router: Routes, deps: Deps): void {
 /** Routes for an engagement's working papers. Fixed paths are registered before the paths that contain a paper's id. */
 export function workingPaperRoutes(router: Routes, deps: Deps): void {
   router.get('/audit/papers/:paperId', (ctx) => redirectToPaper(ctx, deps))
-  listRoutes(router, deps, {path: workingPapersRoute, view: 'audit/paper/index', page: (ctx) => loadList(ctx, deps)})
+  serveList(router, deps, workingPaperList)
   router.get(`${workingPapersRoute}/print`, (ctx) => printIndex(ctx, deps))
   workingPaperFormRoutes(router, deps)
   router.get(workingPaperRoute, (ctx) => showPaper(ctx, deps))
@@ -123,31 +116,6 @@ async function redirectToPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const row = orNotFound(await findVisibleWorkingPaperById(deps.db, ctx.state.caller.ability, idParam(ctx, 'paperId')))
   ctx.status = 303
   ctx.redirect(workingPaperPath(row))
-}
-
-const parseFilter = (query: Ctx['query']): WorkingPaperFilter =>
-  readFilters(query, {
-    state: choiceFilter(workingPaperStates),
-    notes: choiceFilter(['yes']),
-    mine: choiceFilter(['yes']),
-    procedure: idFilter,
-  })
-
-const cursor = /^[A-Z]{1,4}-\d{4}\.\d{3}$/
-
-async function loadList(ctx: Ctx, deps: Deps) {
-  const {ability, actor} = ctx.state.caller
-  const {engagement, writes} = await loadEngagementHeaderWithAccess(ctx, deps)
-  const filter = parseFilter(ctx.query)
-  const wanted = String(ctx.query.after ?? '')
-  const after = cursor.test(wanted) ? wanted : undefined
-  const mine = filter.mine ? (actor.accountId ?? '') : undefined
-  const scope = {engagementId: engagement.id, unitId: engagement.unitId}
-  const rows = await listWorkingPapers(deps.db, ability, {...filter, ...scope, mine, after})
-  const hasAll = after === undefined && rows.length <= workingPapersPageSize && Object.keys(filter).length === 0
-  const counts = hasAll ? countWorkingPapersByState(rows) : await selectWorkingPaperCounts(deps.db, engagement.id)
-  const read = {engagement, writes, rows, counts, filter, onFirst: after === undefined}
-  return workingPapersPage(read, getPageViewerContext(ctx, deps))
 }
 
 async function printIndex(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,164 +1,34 @@
-// View models for the procedure library's page, and for the page that copies library procedures into a work programme.
+// The view model of the page that copies library procedures into a work programme.
 
-import {can, canSome, type Translate} from '#core'
-import {
-  buildPager,
-  callout,
-  confirmButton,
-  type FormViewContext,
-  formModel,
-  type PageViewerContext,
-  pageHead,
-  withQuery,
-} from '#web'
-import {encodeUniverseCursor} from '../../planning/universe/auditable.ts'
+import type {Translate} from '#core'
+import {callout, type FormViewContext, pageHead, withQuery} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementsPath} from '../engagement/engagement.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {RemainingWorkPeriod} from './due-days.ts'
 import {isSameProcedure, type ProcedureTexts, programmePath} from './procedure.ts'
-import {procedureLibraryPageSize} from './procedure-template.store.ts'
-import {
-  type LibraryFilter,
-  libraryFilterParams,
-  procedureLibraryPath,
-  procedureTemplatePath,
-} from './procedure-template.ts'
+import type {LibraryFilter} from './procedure-template.ts'
 import {programmeCrumbs} from './programme-loaders.ts'
 
 type LibrarySearchResult = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; subjects: string[]; total: number}
 
-/** Builds the search box and subject filter shared by the library page and the copy page. */
-function buildSearchAndFilters(
+/** Builds the search box, and the links that choose a subject. */
+function buildSearchAndSubjects(
   action: string,
-  {filter, subjects}: LibrarySearchResult,
-  withState: boolean,
+  {filter: {text, subject}, subjects}: LibrarySearchResult,
   t: Translate,
 ) {
-  const {text, subject, withdrawn} = filter
-  const hiddenFields = (without: string) =>
-    libraryFilterParams(filter)
-      .filter(([name]) => name !== without)
-      .map(([name, value]) => ({name, value}))
-  const form = formModel(
-    {
-      submission: null,
-      fields: [
-        {
-          name: 'subject',
-          kind: 'select',
-          label: 'programme.field.subject',
-          optional: true,
-          blank: 'list.all',
-          options: subjects.map((value) => ({value, label: value})),
-        },
-        ...(withState
-          ? ([
-              {
-                name: 'state',
-                kind: 'select',
-                label: 'programme.library.state',
-                optional: true,
-                blank: 'programme.library.inUse',
-                options: [
-                  {value: 'withdrawn', label: t('programme.library.withdrawn')},
-                  {value: 'all', label: t('list.all')},
-                ],
-              },
-            ] as const)
-          : []),
-      ],
-    },
-    {subject: subject ?? '', ...Object.fromEntries(libraryFilterParams({withdrawn}))},
-    [],
-    t,
-  )
-  const sought = t('programme.library.search')
-  const without = (name: string) =>
-    withQuery(
-      action,
-      libraryFilterParams(filter).filter(([each]) => each !== name),
-    )
+  const label = t('programme.library.search')
+  const keep = subject ? [{name: 'subject', value: subject}] : []
   return {
-    search: {action, q: text ?? '', label: sought, placeholder: sought, keep: hiddenFields('q')},
-    filters: {
-      action,
-      count: (subject ? 1 : 0) + (withdrawn ? 1 : 0),
-      keep: text ? [{name: 'q', value: text}] : [],
-      fields: form.list,
-    },
-    chips: [
-      ...(subject ? [{label: subject, href: without('subject')}] : []),
-      ...(withdrawn
-        ? [{label: t(withdrawn === 'all' ? 'list.all' : 'programme.library.withdrawn'), href: without('state')}]
-        : []),
-    ],
+    search: {action, q: text ?? '', label, placeholder: label, keep},
+    quickFilters: subjects.map((each) => ({
+      label: each,
+      href: withQuery(action, {q: text, subject: each}),
+      value: null,
+    })),
+    chips: subject ? [{label: subject, href: withQuery(action, {q: text})}] : [],
     clear: action,
   }
-}
-
-export function procedureLibraryPage(found: LibrarySearchResult & {onFirst: boolean}, {ability, t}: PageViewerContext) {
-  const {filter, rows, total, onFirst} = found
-  const shown = rows.slice(0, procedureLibraryPageSize)
-  const last = shown.at(-1)
-  const fields = libraryFilterParams(filter)
-  const next =
-    rows.length > procedureLibraryPageSize && last
-      ? withQuery(procedureLibraryPath, [...fields, ['after', encodeUniverseCursor(last)]])
-      : null
-  const narrowed = fields.length > 0
-  const add = canSome(ability, 'edit', 'ProcedureTemplate') ? `${procedureLibraryPath}/new` : null
-  return {
-    ...pageHead(t('programme.library.title'), {label: t('programme.engagements'), href: engagementsPath}),
-    sentence: t(
-      filter.withdrawn === 'all'
-        ? 'programme.library.countAll'
-        : filter.withdrawn
-          ? 'programme.library.countWithdrawn'
-          : 'programme.library.count',
-      {count: total},
-    ),
-    ...buildSearchAndFilters(procedureLibraryPath, found, true, t),
-    items: shown.map((row) => {
-      const canEdit = can(ability, 'edit', 'ProcedureTemplate', row)
-      return {
-        ...pickDisplayFields(row),
-        edit: canEdit ? `${procedureTemplatePath(row.id)}/edit` : null,
-        turn: canEdit ? withdrawOrRestoreButton(row, t) : null,
-      }
-    }),
-    next,
-    total,
-    pager: buildPager(onFirst ? null : withQuery(procedureLibraryPath, fields), next),
-    add,
-    empty: {
-      why: t(narrowed ? 'programme.library.noneFound' : 'programme.library.none'),
-      todo: t(narrowed ? 'programme.library.searchOtherwise' : 'programme.library.noneTodo'),
-      action: narrowed ? {label: t('list.clear'), href: procedureLibraryPath} : null,
-    },
-  }
-}
-
-const pickDisplayFields = ({id, subject, purpose, what, population, sample}: ProcedureTemplateTable) => ({
-  id,
-  subject,
-  purpose,
-  what,
-  population,
-  sample,
-})
-
-function withdrawOrRestoreButton({id, subject, withdrawn}: ProcedureTemplateTable, t: Translate) {
-  const verb = withdrawn === 1 ? 'restoration' : 'withdrawal'
-  return confirmButton(
-    {
-      action: `${procedureTemplatePath(id)}/${verb}`,
-      label: t(`programme.${verb}.label`),
-      what: t(`programme.${verb}.what`, {subject}),
-      ...(withdrawn === 1 ? {} : {danger: true as const}),
-    },
-    t,
-  )
 }
 
 /**
@@ -197,7 +67,7 @@ export function copyProceduresPage(found: CopyPageData, {form, state}: FormViewC
     ...pageHead(t('programme.form.library.title'), ...programmeCrumbs(engagement, t)),
     lead: `${t('programme.form.library.lead', {title: engagement.title})} ${formatDuePeriodNote(found.period, t)}`,
     verb: t('programme.form.library.submit'),
-    ...buildSearchAndFilters(action, found, false, t),
+    ...buildSearchAndSubjects(action, found, t),
     action,
     back,
     more: total > rows.length ? t('programme.library.more', {count: total - rows.length}) : null,

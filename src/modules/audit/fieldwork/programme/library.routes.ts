@@ -1,35 +1,23 @@
-import {canSome, type Deps} from '#core'
-import {notFound} from '#lib'
-import {listRoutes} from '#services/lists'
-import {type Ctx, createRecordByIdLoader, formGroup, getPageViewerContext, type Routes} from '#web'
+import type {Deps} from '#core'
+import {serveList} from '#services/lists'
+import {createRecordByIdLoader, formGroup, type Routes} from '#web'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
-import {parseUniverseCursor} from '../../planning/universe/auditable.ts'
-import {procedureLibraryPage} from './library.page.ts'
+import {procedureLibraryList} from './library.list.ts'
 import {procedureTemplateFields} from './procedure.fields.ts'
 import {
   addProcedureTemplate,
   changeProcedureTemplate,
   setProcedureTemplateWithdrawn,
 } from './procedure-template.actions.ts'
-import {
-  countProcedureTemplates,
-  listProcedureTemplateSubjects,
-  listProcedureTemplates,
-  procedureLibraryPageSize,
-  procedureTemplates,
-} from './procedure-template.store.ts'
-import {procedureLibraryPath, readLibraryFilter} from './procedure-template.ts'
+import {procedureTemplates} from './procedure-template.store.ts'
+import {procedureLibraryPath} from './procedure-template.ts'
 
 const templateRoute = `${procedureLibraryPath}/:id`
 
 /** The library of procedures, ordered by subject. */
 export function procedureLibraryRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: procedureLibraryPath,
-    view: 'audit/procedure/index',
-    page: (ctx) => loadLibrary(ctx, deps),
-  })
+  serveList(router, deps, procedureLibraryList)
   const form = formGroup(router, deps, {
     messages: 'programme',
     above: (_, t) => [{label: t('programme.library.title'), href: procedureLibraryPath}],
@@ -69,21 +57,4 @@ export function procedureLibraryRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}) => setProcedureTemplateWithdrawn(tx, id, false),
     flash: 'programme.said.restored',
   })
-}
-
-async function loadLibrary(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'ProcedureTemplate')) throw notFound()
-  const filter = readLibraryFilter(ctx.query)
-  const after = parseUniverseCursor(ctx.query)
-  return procedureLibraryPage(
-    {
-      filter,
-      onFirst: after === null,
-      rows: await listProcedureTemplates(deps.db, ability, filter, {after, limit: procedureLibraryPageSize + 1}),
-      subjects: await listProcedureTemplateSubjects(deps.db, ability, filter.withdrawn),
-      total: await countProcedureTemplates(deps.db, ability, filter),
-    },
-    getPageViewerContext(ctx, deps),
-  )
 }

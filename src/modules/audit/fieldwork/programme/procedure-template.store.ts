@@ -16,8 +16,6 @@ export const procedureTemplates = entity('procedureTemplate', {
   unlogged: ['sortKey', 'withdrawn'],
 })
 
-export const procedureLibraryPageSize = 50
-
 const templates = (db: Reader, ability: Ability) =>
   db.selectFrom('procedureTemplate').where(visible(ability, 'read', 'ProcedureTemplate', 'procedureTemplate'))
 

@@ -17,10 +17,3 @@ export function readLibraryFilter({q, subject, ...query}: Record<string, unknown
     withdrawn: state === 'all' ? ('all' as const) : state === 'withdrawn',
   }
 }
-
-/** Converts the library filter to query parameters. */
-export const libraryFilterParams = ({text, subject, withdrawn}: LibraryFilter): [string, string][] => [
-  ...(text ? ([['q', text]] as [string, string][]) : []),
-  ...(subject ? ([['subject', subject]] as [string, string][]) : []),
-  ...(withdrawn ? ([['state', withdrawn === 'all' ? 'all' : 'withdrawn']] as [string, string][]) : []),
-]

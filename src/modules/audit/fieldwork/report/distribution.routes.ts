@@ -9,7 +9,6 @@ import {
   signedOriginalFields,
   toDocumentView,
 } from '#services/documents'
-import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
 import {
@@ -20,6 +19,7 @@ import {
   type PageViewerContext,
   pageHead,
   type Routes,
+  show,
   withdrawalForm,
 } from '#web'
 import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
@@ -50,11 +50,7 @@ import {listDistributions} from './report.store.ts'
 const distributionRoute = `${engagementsPath}/:id/distribution`
 
 export function distributionRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: distributionRoute,
-    view: 'audit/distribution/index',
-    page: (ctx) => loadList(ctx, deps),
-  })
+  router.get(distributionRoute, async (ctx) => show(ctx, deps, 'audit/distribution/index', await loadList(ctx, deps)))
   router.get(`${distributionRoute}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'distribution',

@@ -1,8 +1,7 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound, pluckIds} from '#lib'
 import {filesOfRecord, listFileViewsByRecord} from '#services/files'
-import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, getPageViewerContext, type Routes, withdrawalForm} from '#web'
+import {type Ctx, field, formGroup, getPageViewerContext, type Routes, show, withdrawalForm} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {buildMistakenFileRemovalForm} from '../../wrong-files-form.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
@@ -79,7 +78,7 @@ export function documentRequestRoutes(router: Routes, deps: Deps): void {
     flash: (count) => ({key: 'auditee.said.asked', values: {count}}),
     created: true,
   })
-  listRoutes(router, deps, {path: requestsRoute, view: 'audit/request/index', page: (ctx) => loadList(ctx, deps)})
+  router.get(requestsRoute, async (ctx) => show(ctx, deps, 'audit/request/index', await loadList(ctx, deps)))
 
   const ofRequest = {
     async load(ctx: Ctx): Promise<WithRequest> {

@@ -34,3 +34,5 @@ export const membershipsOverlap = (a: Dated, b: Dated): boolean =>
   isMembershipActiveOnOrAfter(a, b.fromDay) && isMembershipActiveOnOrAfter(b, a.fromDay)
 
 export const memberRoles = ['lead', 'member'] as const
+
+export const auditorDaysPath = '/audit/auditor-days'

@@ -84,7 +84,6 @@ onceOf(test)(
     await name(peer)
     const mine = [
       '/audit/engagements',
-      '/audit/engagements/filters',
       '/audit/engagements/export.xlsx',
       '/audit/engagements/:id',
       '/audit/engagements/:id/team',

@@ -1,4 +1,5 @@
 import test from 'ava'
+import {translator} from '#core'
 import {formatDay} from '#thai'
 import {countQueries} from '../../../../support/databases/queries.ts'
 import {
@@ -310,14 +311,13 @@ test('working papers are sorted by reference, filtered and paged with a constant
   queries.reset()
   const page = await read(auditor, papers)
   t.is(queries.count(), asked + 1, 'one more counts them where a page does not hold them all')
-  t.deepEqual(
-    page.items.slice(0, 3).map(({reference}: {reference: string}) => reference),
-    ['A-1', 'A-2', 'A-3'],
-  )
-  t.is(page.items.at(-1).reference, 'A-50')
-  t.deepEqual((await read(auditor, page.next)).items.at(-1).reference, 'A-60')
+  const referencesOf = ({items}: {items: {paper: string}[]}) => items.map(({paper}) => paper.split(' ')[0])
+  t.deepEqual(referencesOf(page).slice(0, 3), ['A-1', 'A-2', 'A-3'])
+  t.is(referencesOf(page).at(-1), 'A-50')
+  t.is(referencesOf(await read(auditor, page.pager.next)).at(-1), 'A-60')
+  t.deepEqual(referencesOf(await read(auditor, `${papers}?sort=paper`)), referencesOf(page))
   t.is((await read(auditor, `${papers}?state=reviewed`)).items.length, 0)
-  t.regex((await auditor.client.get(`${papers}?state=reviewed`)).text, /ไม่พบกระดาษทำการตามเงื่อนไข/)
+  t.regex((await auditor.client.get(`${papers}?state=reviewed`)).text, new RegExp(translator('th')('list.noneMatch')))
   t.is((await read(auditor, `${papers}?mine=yes&after=A-0050.000`)).items.length, 10)
 })
 

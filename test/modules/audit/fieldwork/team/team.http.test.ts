@@ -329,9 +329,10 @@ test('only the auditor and the chief auditor see an auditor’s relatives, and a
   t.notRegex(refused.text, /สมหญิง/)
   t.is(linesOf(await page(), /สอง/)[0]?.kin, path)
   const [kin] = (await readPageJson(auditor, path)).items
-  t.is((await auditor.client.get(kin.end)).status, 200)
-  await postAndAssertAccepted(t, auditor, kin.end, {endedOn: '14/1/2570', version: '1'})
-  t.is((await auditor.client.post(kin.end, {endedOn: '13/1/2570', version: '1'})).status, 409)
+  const end = kin.actions[0].link.href
+  t.is((await auditor.client.get(end)).status, 200)
+  await postAndAssertAccepted(t, auditor, end, {endedOn: '14/1/2570', version: '1'})
+  t.is((await auditor.client.post(end, {endedOn: '13/1/2570', version: '1'})).status, 409)
   t.is((await assign(second)).status, 303)
 })
 

@@ -162,7 +162,7 @@ test('carrying audits over after the new year’s plan is approved amends the pl
   t.is((await readPageJson(chief, next)).editions.length, 1)
   await submit(t, chief, carryOver, {reason, version: '1'}, 409)
   await submit(t, chief, carryOver, {...as('dropped', second, third), reason})
-  t.like((await readPageJson(chief, next)).items, [{personDays: 7, carried: 'ยกมาจากปีงบประมาณ 2571'}, undefined])
+  t.like((await readPageJson(chief, next)).items, [{personDays: 7, carriedFrom: 'ยกมาจากปีงบประมาณ 2571'}, undefined])
   await approve(next)
   t.deepEqual(await unopened(2572), [])
   await submit(t, chief, carryOver, as('carried', third))
@@ -429,7 +429,7 @@ test('the new year’s list, overview and annual report count carried-over audit
       auditsReported: {overview: count, annualPage: count},
     })
   }
-  t.regex((await readPageJson(chief, '/audit/engagements')).items[0].numbered, /2571/)
+  t.regex((await readPageJson(chief, '/audit/engagements')).items[0].number, /2571/)
 })
 
 test('the draft plan does not duplicate an audit from two years ago whose report is still outstanding', async (t) => {
