@@ -249,13 +249,17 @@ test('only one store writes whole rows of officials, so that the search is alway
 
 const ofModulesAndServices = sources.filter(({path}) => /^src\/(modules|services)\/(?!lists\/)/.test(path))
 
-test('modules and services do not render a list view with a pager, filters or an export by hand, apart from two listed exceptions', (t) => {
+test('modules and services do not render a list view with a pager, filters or an export by hand, apart from the listed exceptions', (t) => {
   const isList = (view: string) =>
     /\{\{> (list\}|partials\/list\/(pager|filters|export))/.test(readText(`views/${view}.hbs`))
   const byHand = ofModulesAndServices.filter(({text}) =>
     [...text.matchAll(/\bshow\(\s*ctx,\s*deps,\s*'([^']+)'/g)].some(([, view = '']) => isList(view)),
   )
   t.deepEqual(byHand.map(({path}) => path).sort(), [
+    // The pages of a ledger and of its analyses page its rows in the database, among other content.
+    'src/modules/audit/analytics/analysis/analysis.routes.ts',
+    'src/modules/audit/analytics/analysis/result.routes.ts',
+    'src/modules/audit/analytics/ledger/ledger.routes.ts',
     // Exception: this list has no route of its own. It is shown at a complaint case's URL after that case has been
     // destroyed.
     'src/modules/integrity/disposal/destroyed.routes.ts',

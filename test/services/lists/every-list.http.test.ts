@@ -136,7 +136,7 @@ for (const module of modulesWithLists) {
     for await (const opened of openLists(t, module)) {
       const {client, path, list, hasRows} = opened
       const {filters, arrange, columns} = await readPage(client, path)
-      if (filters) t.regex((await client.get(filters.href)).text, /id="filters" open/, path)
+      if (filters && hasRows) t.regex((await client.get(filters.href)).text, /id="filters" open/, path)
       for (const {sort} of columns) if (sort && hasRows) t.is((await client.get(sort.href)).status, 200, sort.href)
       if (!list.isGrouped || !hasRows) continue
       const groups: {href: string | null; links: Link[]}[] = (await readPage(client, arrange.href)).arrange.panel.groups

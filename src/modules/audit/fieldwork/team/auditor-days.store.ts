@@ -51,7 +51,8 @@ export async function listAuditorDays(db: Reader, ability: Ability, {year, isAll
     db.selectFrom('official').select(['id', 'title', 'firstName', 'surname']).where('id', 'in', some),
   )
   const named = await withNamesOnDate(db, officials, fiscalYearEnd(year), ({id}) => id)
-  const [planned, worked] = [toAmounts(slots), toAmounts(hours)]
+  const planned = toAmounts(slots)
+  const worked = toAmounts(hours)
   const teams = Map.groupBy(assignments, ({engagementId}) => engagementId)
   return {
     names: new Map(named.map((official) => [official.id, fullName(official)])),

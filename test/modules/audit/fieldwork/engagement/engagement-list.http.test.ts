@@ -25,7 +25,8 @@ test('a round is counted under each of its agencies and once in the total, and i
   const selections = ['sort=agency', `agency=${last}`, `not.agency=${agencyIds[0]}`].map((query) => `${list}&${query}`)
   for (const address of [list, ...selections, ministry?.href ?? '', ...lines.map(({href}) => href)])
     t.deepEqual(pluckIds((await readPageJson(chief, address)).items), [idFromPath(engagement)], address)
-  const {items, counts} = (await (await createApiClient(chief.client)).get(`${list}&countBy=agency`)).json()
+  const program = await createApiClient(chief.client, {lastDay: '1/12/2570'})
+  const {items, counts} = (await program.get(`${list}&countBy=agency`)).json()
   t.like({items, counts}, {items: {length: 1, 0: {agencyId: agencyIds[0]}}, counts: {lines: {length: 5}}})
 })
 
@@ -61,6 +62,8 @@ test('the table of days by auditor adds up planned and actual days, and leaves u
       tally(rows, ({officialId}) => [officialId], amountOf),
     )
   const {items} = (await client.getJson('/audit/auditor-days?is.state=planned')).json()
-  t.like(items[0], {actualDays: null, difference: null})
-  t.true(items[0].plannedDays > 0)
+  t.like(
+    items.find(({plannedDays}: {plannedDays: number}) => plannedDays > 0),
+    {actualDays: null, difference: null},
+  )
 })

@@ -37,7 +37,8 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
     'both hold for what stands there',
   )
   const index = await read(chief, papers)
-  t.like(index.items[0], {reference: 'A-1', openNotes: 0})
+  t.like(index.items[0], {openNotes: 0})
+  t.regex(index.items[0].paper, /^A-1 /)
   for (const where of [papers, path, `${papers}/print`, `${path}/print`, `${path}/edit`, `${papers}/new`])
     for (const who of [auditor, chief]) t.is((await who.client.get(where)).status, 200, where)
   t.is((await chief.client.get(`/audit/papers/${path.split('/').at(-1)}`)).location, path)

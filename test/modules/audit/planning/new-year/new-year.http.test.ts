@@ -162,7 +162,7 @@ test('carrying audits over after the new year’s plan is approved amends the pl
   t.is((await readPageJson(chief, next)).editions.length, 1)
   await submit(t, chief, carryOver, {reason, version: '1'}, 409)
   await submit(t, chief, carryOver, {...as('dropped', second, third), reason})
-  t.like((await readPageJson(chief, next)).items, [{personDays: 7, carriedFrom: 'ยกมาจากปีงบประมาณ 2571'}, undefined])
+  t.like((await readPageJson(chief, next)).items, [{personDays: 7, carried: 'ยกมาจากปีงบประมาณ 2571'}, undefined])
   await approve(next)
   t.deepEqual(await unopened(2572), [])
   await submit(t, chief, carryOver, as('carried', third))
@@ -258,7 +258,7 @@ test('audits carried over from last year require a budget, and are included in t
   await approve(next)
   deps.clock.today = () => '2028-10-01'
   const list = await readPageJson(chief, '/audit/engagements')
-  t.like(list, {earlier: null, items: [{href: stores, carried: 'ยกมาจากปีงบประมาณ 2571'}, {href: roads}]})
+  t.like(list, {earlier: null, items: [{href: stores, carriedFrom: 'ยกมาจากปีงบประมาณ 2571'}, {href: roads}]})
   t.regex(await textOf(chief, '/audit/engagements'), /ยกมาจาก.*2\/2571/)
   t.deepEqual((await readPageJson(chief, '/audit/engagements?state=planned')).items, [])
   const {cards} = await readPageJson(governor, '/overview')
