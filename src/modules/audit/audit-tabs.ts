@@ -1,5 +1,6 @@
 // The tabs of the audit unit's pages.
 import {type Ability, canSome, type Translate} from '#core'
+import type {Crumb} from '#web'
 
 export const auditPath = '/audit'
 
@@ -7,6 +8,7 @@ const tabDefinitions = [
   {tab: 'overview', href: auditPath, needs: 'RiskAssessment'},
   {tab: 'plans', href: '/audit/plans', needs: 'AnnualAuditPlan'},
   {tab: 'universe', href: '/audit/universe', needs: 'Auditable'},
+  {tab: 'coverage', href: '/audit/coverage', needs: 'Auditable'},
   {tab: 'risk', href: '/audit/risk', needs: 'RiskAssessment'},
   {tab: 'longTerm', href: '/audit/long-term-plans', needs: 'LongTermAuditPlan'},
   {tab: 'charter', href: '/audit/charter', needs: 'AuditCharter'},
@@ -28,4 +30,10 @@ export const auditTabs = (current: AuditTab, ability: Ability, t: Translate) => 
   tabs: tabDefinitions
     .filter(({needs}) => canSome(ability, 'read', needs))
     .map(({tab, href}) => ({label: t(`audit.tab.${tab}`), href, current: tab === current})),
+})
+
+/** Gives a declared list the tabs and breadcrumbs of its page. The list adds its own title as the last breadcrumb. */
+export const toListNavigation = <Tab>({crumbs, tabs}: {crumbs: Crumb[]; tabs: Tab[]}) => ({
+  above: crumbs.slice(0, -1),
+  tabs,
 })

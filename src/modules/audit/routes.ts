@@ -46,6 +46,7 @@ import {followUpReportRoutes} from './follow-up/finding/follow-up-report/follow-
 import {commonFindingRoutes} from './follow-up/finding/multi-agency/multi-agency.routes.ts'
 import {externalFindingRoutes} from './follow-up/finding/others/others.routes.ts'
 import {urgentReportRoutes} from './follow-up/finding/urgent/urgent.routes.ts'
+import {recoveryList} from './follow-up/recovery/recovery.list.ts'
 import {referralRoutes} from './follow-up/referral/referral.routes.ts'
 import {followUpLetterRoutes} from './follow-up/round/letter.routes.ts'
 import {followUpRoundRoutes} from './follow-up/round/round.routes.ts'
@@ -54,6 +55,7 @@ import {fromPaperRoutes} from './from-paper/from-paper.routes.ts'
 import {auditOverviewRoutes} from './overview.routes.ts'
 import {auditorRoutes} from './planning/auditor/auditor.routes.ts'
 import {charterRoutes} from './planning/charter/audit-charter.routes.ts'
+import {coverageList} from './planning/coverage/coverage.list.ts'
 import {longTermItemRoutes, longTermPlanRoutes} from './planning/long-term-plan/long-term-audit-plan.routes.ts'
 import {carryOverRoutes, planDraftRoutes} from './planning/new-year/new-year.routes.ts'
 import {planRoutes} from './planning/plan/annual-audit-plan.routes.ts'
@@ -104,6 +106,8 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   documentRequestRoutes(router, deps)
   serveList(router, deps, findingList)
   listExportRoutes(router, deps, findingList)
+  serveList(router, deps, recoveryList)
+  serveList(router, deps, coverageList)
   followUpRoundRoutes(router, deps)
   followUpLetterRoutes(router, deps)
   agencyReplyRoutes(router, deps)

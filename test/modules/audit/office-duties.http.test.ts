@@ -91,7 +91,7 @@ test('adding duties is rejected with an empty selection, after the year’s plan
   t.is((await auditor.client.post(page, one)).status, 409)
   t.is((await auditor.client.get(`${page}?year=2571`)).status, 409)
   await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
-  t.is((await readPageJson(auditor, '/audit/universe?year=2571')).duties, null)
+  t.deepEqual((await readPageJson(auditor, '/audit/universe?year=2571')).links, [])
 })
 
 test('the duties of a group that no longer exists are assigned to the Provincial Office itself', async (t) => {

@@ -31,7 +31,6 @@ export const sortableListCases: ArrangedList[] = [
     '/appraisal/scores',
   ),
   ...main('secretary', '/meetings', '/resolutions', '/resolutions/tasks'),
-  ...main('chief-auditor', '/audit/torts'),
   ...main('centre-head', '/damrongtham/matters'),
   ...further('hr-head', '/personnel/liaison/letters', '/compliance/rule-changes', '/settings/words'),
   ...further(

@@ -1,5 +1,6 @@
 import type {Deps} from '#core'
 import {fieldworkReports} from './audit-fieldwork.ts'
+import {expectedFollowUpReports} from './audit-follow-up.ts'
 import {band, dayCount, type ExpectedReports, fiscalYear, tally} from './expected.ts'
 
 const account = 'chief-auditor'
@@ -13,6 +14,7 @@ const readOpenFindings = async (db: Deps['db']) =>
 
 export const expectedReports: ExpectedReports = {
   ...fieldworkReports,
+  ...expectedFollowUpReports,
   'followUp.reports.openByAge': {
     account,
     calculate: async (db, today) =>

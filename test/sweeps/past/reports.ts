@@ -316,6 +316,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
   'Open work or the state of today, with the people and offices who must act now.': anyOf(`
     / /overview /monday(/print)? /alerts /assignments(/export.xlsx)? /appraisal/(assessors|waiting|waiting/export.xlsx)
     /appraisals/to-(assess|review) /audit /audits /audit/findings(/export.xlsx|/urgent)? /audit/torts(/export.xlsx)?
+    /audit/coverage(/export.xlsx)?
     /audit/quality(/improvements)? /compliance((/exceptions|/results)(/export.xlsx)?)? /committees
     /damrongtham(/links|/permissions)? /decisions(/folder|/folder/print|/paper|/proposed)? /duties/late
     /duties/(items|items/export.xlsx|late/export.xlsx) /audit/quality/improvements/export.xlsx
@@ -324,6 +325,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /personnel/liaison(/keying|/keying/differences)? /resolutions/tasks(/export.xlsx)?`),
   'An index of records of all years, each under the name by which it is found today.': anyOf(`
     /audit/(charter|findings/rounds|long-term-plans|matrix-library|plans|procedures) /audit/quality/(assessments|assessors)
+    /audit/findings/recoveries(/export.xlsx)?
     /compliance/(rules|rules/to-read|rule-changes(/export.xlsx|/rules.zip)?) /decisions/signed
     /damrongtham/((matters|outside)(/export.xlsx)?|permissions/manuals) /duties/ethics/breaches(/export.xlsx)?
     /duties/privacy/(activities|activities/print|breaches|disposals|holds|requests|retention)

@@ -21,3 +21,9 @@ export const addDestroyedDataNotice = async <P extends {lead: string}>(
   t: Translate,
 ): Promise<P> =>
   (await hasDestroyedEngagements(db, since)) ? {...page, lead: `${page.lead} ${t('engagement.gap')}`} : page
+
+/** Returns the warning as the notes of a list that covers all years of these audit units. */
+export async function listDestroyedDataNotes(db: Reader, units: readonly {id: string}[], t: Translate) {
+  for (const {id} of units) if (await hasDestroyedEngagements(db, {unitId: id})) return [t('engagement.gap')]
+  return []
+}

@@ -73,6 +73,7 @@ test('auditees cannot learn of draft plans or risks through any page, list, hist
     `${plan}?edition=2`,
     `${plan}/print`,
     `${plan}/comparison`,
+    '/audit/coverage',
     '/audit/universe?year=2571',
     '/audit/universe/export.xlsx?year=2571',
     hidden,

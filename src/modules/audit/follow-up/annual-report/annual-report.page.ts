@@ -1,16 +1,13 @@
-import {can, canSome, type Deps, type Translate} from '#core'
+import {can, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {defineSimpleListPage} from '#services/lists'
 import {formatBaht, formatDay} from '#thai'
 import {fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
-import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import type {ApprovalRequestSummary} from '../../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {describeDebtStatus, formatTortTotals} from '../finding/balance.ts'
 import {describeFindingPeriodBalances} from '../finding/opening-balance.ts'
-import {visibleAnnualReports} from './annual-report.store.ts'
 import {
   type AnnualAuditFigures,
   annualReportPath,
@@ -34,38 +31,6 @@ const statusBadge = ({state}: AnnualAuditReportTable, t: Translate) => ({
 })
 
 export const annualReportCrumbs = (t: Translate) => [{label: t('annualReport.many'), href: annualReportsPath}]
-
-/** The list of annual reports (`/audit/annual-reports`). */
-export const annualReportList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: annualReportsPath,
-    messages: 'annualReport',
-    todo: 'annualReport.noneTodo',
-    allows: (ability) => canSome(ability, 'read', 'AnnualAuditReport'),
-    items: async ({ability, lang, t}) =>
-      (await visibleAnnualReports(deps.db, ability)).map((row) => ({
-        id: row.id,
-        href: annualReportPath(row.id),
-        name: formatAnnualReportName(row, t),
-        badge: statusBadge(row, t),
-        notedOn: row.notedOn === null ? null : formatDay(row.notedOn, lang, 'short'),
-      })),
-    columns: [
-      {label: 'audit.state.title', of: ({badge}) => badge},
-      {label: 'report.decidedOn', of: ({notedOn}) => notedOn, as: 'nowrap'},
-    ],
-    add: {
-      path: `${annualReportsPath}/new`,
-      label: 'annualReport.new.title',
-      allows: (ability) => canSome(ability, 'draft', 'AnnualAuditReport'),
-    },
-    place: ({ability, t}) => ({
-      ...fieldworkTabs('annualReports', ability, t),
-      otherAdd: canSome(ability, 'propose', 'AnnualAuditReport')
-        ? {label: t('annualReport.fromPaper.title'), href: annualReportPath('from-paper')}
-        : null,
-    }),
-  })
 
 export type AnnualReportPageData = {
   row: AnnualAuditReportTable

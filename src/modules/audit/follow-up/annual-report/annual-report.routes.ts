@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {showIssuedDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {createFormProposals, listChangedSourceNotes, readProposalAnswers} from '#services/proposed-texts'
 import {createSignerWidgets} from '#services/signatures'
 import {fiscalYearOf} from '#thai'
@@ -33,9 +33,9 @@ import {
   saveAnnualReportText,
 } from './annual-report.actions.ts'
 import {annualReportTextFields} from './annual-report.fields.ts'
+import {annualReportList} from './annual-report.list.ts'
 import {
   annualReportCrumbs,
-  annualReportList,
   annualReportPage,
   buildAnnualReportPageShell,
   formatAnnualReportName,
@@ -64,7 +64,7 @@ const yearField = field.custom({kind: 'select', label: 'audit.fiscalYear'}, plan
 const group = {messages: 'annualReport', keyOf: (name: string) => `annualReport.${name}`}
 
 export function annualReportRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, annualReportList(deps))
+  serveList(router, deps, annualReportList)
   formGroup<string>(router, deps, {...group, above: (_, t) => annualReportCrumbs(t)})('new', {
     path: `${annualReportsPath}/new`,
     postTo: annualReportsPath,

@@ -3,7 +3,6 @@ import {forbidden, idPattern, orNotFound} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
 import {showIssuedDocument} from '#services/documents'
 import {buildUploadSuccessMessage, listFileViews} from '#services/files'
-import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -124,7 +123,7 @@ async function requestPage(ctx: Ctx, deps: Deps, row: DocumentRequestRow, {form,
 
 /** Routes for the audited agency: its audit notices, document requests and findings. */
 export function auditeeRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: agencyAuditsPath, view: 'audit/auditee/index', page: (ctx) => loadList(ctx, deps)})
+  router.get(agencyAuditsPath, async (ctx) => show(ctx, deps, 'audit/auditee/index', await loadList(ctx, deps)))
   agencyRequestRoutes(router, deps)
   agencyFindingRoutes(router, deps)
   router.get(auditeeNoticePath(':id'), (ctx) => showNotice(ctx, deps))

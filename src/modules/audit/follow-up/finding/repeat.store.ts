@@ -1,6 +1,6 @@
 // A repeat finding cites the earlier finding as text, so the citation survives when the earlier audit's file is
 // destroyed.
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, cached, type Reader, visible} from '#core'
 import type {Problem} from '#lib'
 import {buildFieldError} from '#web/fields'
 
@@ -48,3 +48,29 @@ export async function validateEarlierFindingReference(
   if (!chosen || (await repeatOptions(db, ability, finding)).some(({value}) => value === chosen)) return []
   return [buildFieldError('repeatOf', 'finding.problem.repeatOf')]
 }
+
+/** `cited` findings name an earlier one. A `sameTitle` finding names none, but has the title of one. */
+export const repeatKinds = ['cited', 'sameTitle', 'no'] as const
+export type FindingRepeat = {repeat: (typeof repeatKinds)[number]; repeatOf: string | null}
+
+/**
+ * Finds out for each issued finding whether it repeats an earlier one. An earlier finding is one that was issued to the
+ * same agency on an earlier date, outside the finding's own engagement.
+ */
+export const loadFindingRepeats = cached(async (db: Reader): Promise<ReadonlyMap<string, FindingRepeat>> => {
+  const rows = await db
+    .selectFrom('finding')
+    .select(['id', 'agencyId', 'engagementId', 'title', 'issuedOn', 'repeatOf'])
+    .where('state', 'not in', ['draft', 'withdrawn'])
+    .execute()
+  const repeats = new Map<string, FindingRepeat>()
+  for (const alike of Map.groupBy(rows, ({agencyId, title}) => agencyId + title.replace(/\s/g, '')).values())
+    for (const {id, engagementId, issuedOn, repeatOf} of alike) {
+      const hasEarlier = alike.some(
+        (other) =>
+          (other.issuedOn ?? '') < (issuedOn ?? '') && (engagementId === null || other.engagementId !== engagementId),
+      )
+      repeats.set(id, {repeat: repeatOf ? 'cited' : hasEarlier ? 'sameTitle' : 'no', repeatOf})
+    }
+  return repeats
+})

@@ -1,6 +1,7 @@
 // The severity levels of findings, as named by the office, with the most severe first. A finding of the highest level
 // must be reported to the governor at once.
-import type {Reader} from '#core'
+import type {Reader, Translate} from '#core'
+import type {ListColumn} from '#services/lists'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 
@@ -23,4 +24,16 @@ function severityTone(severity: string, severities: readonly string[]): 'attenti
 export const severityBadge = ({severity}: {severity: string}, severities: readonly string[]) => ({
   tone: severityTone(severity, severities),
   label: severity,
+})
+
+export const severityColumn = <Row extends {severity: string}>(
+  severities: readonly string[],
+  t: Translate,
+): ListColumn<Row> => ({
+  name: 'severity',
+  label: t('followUp.column.severity'),
+  value: (row) => row.severity,
+  order: severities,
+  tone: (row) => severityTone(row.severity, severities),
+  width: 'nowrap',
 })

@@ -1,6 +1,5 @@
 import {can, type Deps} from '#core'
 import {forbidden, type Problem} from '#lib'
-import {listRoutes} from '#services/lists'
 import {type Day, formatDay} from '#thai'
 import {
   type Ctx,
@@ -13,6 +12,7 @@ import {
   type Input,
   pageHead,
   type Routes,
+  show,
   withdrawalForm,
 } from '#web'
 import {buildFieldError} from '#web/fields'
@@ -59,7 +59,7 @@ export function referralRoutes(router: Routes, deps: Deps): void {
     ],
   })
   const loadReferral = createChildEntryLoader(deps, load, (db, id) => listEngagementReferrals(db, [id]), 'referral')
-  listRoutes(router, deps, {path: base, view: 'audit/referral/index', page: (ctx) => referralsPage(ctx, deps)})
+  router.get(base, async (ctx) => show(ctx, deps, 'audit/referral/index', await referralsPage(ctx, deps)))
   form('add', {
     path: `${base}/new`,
     fields,

@@ -1,13 +1,12 @@
-import {can, canSome, type Deps, type Translate} from '#core'
+import type {Deps, Translate} from '#core'
 import {conflict, orNotFound, pluckIds} from '#lib'
 import {loadTimeline, toHistoryViewModel} from '#services/history'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {addDays, addMonths, type Day} from '#thai'
 import {type Ctx, field, formGroup, getPageViewerContext, type Routes, show} from '#web'
 import {buildFieldError} from '#web/fields'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {listBarredFindingIds} from '../finding/barring-impairments.ts'
-import {findingsBoardCrumb} from '../finding/finding-forms.ts'
 import {isLetterDestroyed} from './letter-disposal.store.ts'
 import {
   assertNothingSent,
@@ -18,6 +17,7 @@ import {
   listAgenciesToAsk,
   startFollowUpRound,
 } from './round.actions.ts'
+import {followUpRoundList} from './round.list.ts'
 import {followUpRoundPage, roundCrumbs, roundListCrumbs} from './round.page.ts'
 import {listFollowUpRounds, loadRoundProgress, type RoundProgress} from './round.store.ts'
 import {
@@ -58,41 +58,11 @@ export async function loadRequestedRound(ctx: Ctx, {db, clock}: Deps, action: 'r
 
 /** Register these before the routes of a single finding, whose `:id` would match these addresses too. */
 export function followUpRoundRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, defineRoundList(deps))
+  serveList(router, deps, followUpRoundList)
   startRoutes(router, deps)
   changeRoutes(router, deps)
   router.get(followUpRoundPath(':id'), (ctx) => showRound(ctx, deps))
 }
-
-const defineRoundList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: followUpRoundsPath,
-    messages: 'followUpRound',
-    lead: 'followUpRound.lead',
-    above: (t) => [findingsBoardCrumb(t)],
-    allows: (ability) => canSome(ability, 'read', 'FollowUpRound'),
-    async items({ability, t}, {offset, limit}) {
-      const rounds = (await listFollowUpRounds(deps.db)).filter((it) => can(ability, 'read', 'FollowUpRound', it))
-      return rounds.slice(offset, offset + limit).map((round) => ({
-        href: followUpRoundPath(round.id),
-        name: formatQuarter(round, t),
-        dueOn: round.dueOn,
-        sent: String(round.letters.filter(({sentOn, remindsId}) => sentOn && !remindsId).length),
-        state: t(`followUpRound.state.${round.hasEnded ? 'ended' : 'open'}`),
-      }))
-    },
-    columns: [
-      {label: 'followUpRound.field.dueOn', of: (it) => it.dueOn, isDay: true},
-      {label: 'followUpRound.column.sent', of: (it) => it.sent},
-      {label: 'followUp.column.state', of: (it) => it.state},
-    ],
-    perPage: 50,
-    add: {
-      path: followUpRoundPath('new'),
-      label: 'followUpRound.form.start.title',
-      allows: (ability) => canSome(ability, 'edit', 'FollowUpRound'),
-    },
-  })
 
 function startRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps

@@ -1,13 +1,12 @@
-// Page models for tort cases: the list, the page of one case, and the panel on a finding's page.
+// Page models for tort cases: the page of one case, and the panel on a finding's page.
 import {type Action, can, type Translate, translator} from '#core'
 import type {FileView} from '#services/files'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {type Day, daysBetween, endOfTime, formatBaht, formatDay} from '#thai'
-import {fact, listPage, type PageViewerContext, type PanelLoader, pageHead} from '#web'
-import type {Agency} from '../../agencies.ts'
+import {type Day, daysBetween, formatBaht, formatDay} from '#thai'
+import {fact, type PageViewerContext, type PanelLoader, pageHead} from '#web'
 import {calculateFindingBalance} from '../finding/balance.ts'
 import {type FindingRow, findings} from '../finding/finding.store.ts'
-import {findingPath, findingsPath} from '../finding/finding.ts'
+import {findingPath} from '../finding/finding.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {TortCaseTable, TortStepKind, TortStepTable} from './tables.ts'
 import {listTortSummaries, type TortSummary} from './tort.store.ts'
@@ -33,17 +32,26 @@ function daysText(day: Day, today: Day, t: Translate): string {
 
 const isLate = ({due}: Pick<TortStatus, 'due'>, today: Day): boolean => due !== null && due.on < today
 
-export function tortBadge(tort: Pick<TortSummary, 'next' | 'due' | 'caseId'>, today: Day, t: Translate) {
-  if (tort.next === null) return {tone: 'good', label: t('tort.state.closed')}
-  if (isLate(tort, today)) return {tone: 'attention', label: t('tort.state.late')}
-  return tort.caseId ? {tone: 'info', label: t('tort.state.open')} : {tone: 'neutral', label: t('tort.state.waiting')}
+export const tortStateTones = {waiting: 'neutral', open: 'info', late: 'attention', closed: 'good'}
+
+type TortProgress = Pick<TortSummary, 'next' | 'due' | 'caseId'>
+
+export function getTortState(tort: TortProgress, today: Day): keyof typeof tortStateTones {
+  if (tort.next === null) return 'closed'
+  if (isLate(tort, today)) return 'late'
+  return tort.caseId ? 'open' : 'waiting'
+}
+
+function tortBadge(tort: TortProgress, today: Day, t: Translate) {
+  const state = getTortState(tort, today)
+  return {tone: tortStateTones[state], label: t(`tort.state.${state}`)}
 }
 
 /**
  * Returns a warning if the case's finding was withdrawn or no longer states any damage. The case continues, because
  * only the agency can end it.
  */
-const groundlessText = (finding: Pick<TortSummary, 'state' | 'damage'>, t: Translate): string | null =>
+export const groundlessText = (finding: Pick<TortSummary, 'state' | 'damage'>, t: Translate): string | null =>
   hasDamage(finding) ? null : t(`tort.groundless.${finding.state === 'withdrawn' ? 'withdrawn' : 'amended'}`)
 
 function moneyFacts({amount, basis, recovered, outstanding}: TortStatus, finding: FindingTable, t: Translate) {
@@ -56,89 +64,6 @@ function moneyFacts({amount, basis, recovered, outstanding}: TortStatus, finding
     fact(t('tort.recovered'), baht(recovered)),
     fact(t('tort.outstanding'), baht(outstanding), {note}),
   ]
-}
-
-/** `closed` is set if only closed cases are listed, and `withClosed` if they follow the open ones. */
-export type TortListPageData = {
-  torts: readonly TortSummary[]
-  closed: boolean
-  withClosed: boolean
-  agencies: ReadonlyMap<string, Agency>
-}
-
-/** The message key of the heading over `getTortClosedOrDueDate`. */
-export const tortDateHeading = ({closed, withClosed}: Pick<TortListPageData, 'closed' | 'withClosed'>) =>
-  withClosed ? 'tort.list.dueOrClosedOn' : closed ? 'tort.field.closedOn' : 'tort.list.dueOn'
-
-/** The day on which a case was closed, or else the day on which its next step is due. */
-export const getTortClosedOrDueDate = (tort: TortSummary): Day | null => tort.closedOn ?? tort.due?.on ?? null
-
-/** Sorts open cases by earliest due date, and closed cases by latest closing date. */
-export const sortTortsByDueOrClosingDate = (torts: readonly TortSummary[], closed: boolean): TortSummary[] =>
-  torts.toSorted(
-    (one, other) =>
-      (closed ? -1 : 1) *
-      (getTortClosedOrDueDate(one) ?? endOfTime).localeCompare(getTortClosedOrDueDate(other) ?? endOfTime),
-  )
-
-/**
- * Builds the page that lists the open, the closed or all tort (liability for damage) cases, with their total amounts.
- */
-export function tortsPage(
-  {torts, closed, withClosed, agencies}: TortListPageData,
-  {lang, today, t}: PageViewerContext,
-) {
-  const sum = (part: 'amount' | 'recovered' | 'outstanding') => torts.reduce((all, tort) => all + tort[part], 0)
-  const late = torts.filter((tort) => isLate(tort, today)).length
-  const sums = {
-    count: torts.length,
-    amount: sum('amount'),
-    recovered: sum('recovered'),
-    outstanding: sum('outstanding'),
-  }
-  const place = {
-    ...pageHead(t('tort.many'), {label: t('engagement.tab.findings'), href: findingsPath}),
-    lead: closed
-      ? t('tort.list.leadClosed', sums)
-      : t(withClosed ? 'tort.list.leadAll' : 'tort.list.lead', {...sums, late}),
-    tabsLabel: t('tort.many'),
-    tabs: [
-      {label: t('tort.list.open'), href: tortsPath, current: !closed && !withClosed},
-      {label: t('tort.state.closed'), href: `${tortsPath}?state=closed`, current: closed},
-      {label: t('list.all'), href: `${tortsPath}?state=all`, current: withClosed},
-    ],
-    clear: closed || withClosed ? `${tortsPath}?state=${closed ? 'closed' : 'all'}` : tortsPath,
-    empty: {why: t(closed ? 'tort.list.noneClosed' : 'tort.list.none'), todo: t('tort.list.todo'), action: null},
-  }
-  const items = torts.map((tort) => ({
-    href: tortPath(tort.id),
-    name: tort.title,
-    under: [agencies.get(tort.agencyId)?.name, groundlessText(tort, t)].filter(Boolean).join(' · '),
-    next: tort.next,
-    day: getTortClosedOrDueDate(tort),
-    amount: tort.amount,
-    recovered: tort.recovered,
-    outstanding: tort.outstanding,
-    badge: tortBadge(tort, today, t),
-  }))
-  type Item = (typeof items)[number]
-  const columns = [
-    ...(closed ? [] : [{name: 'next', label: 'tort.list.next', of: ({next}: Item) => next && t(`tort.next.${next}`)}]),
-    {
-      name: 'day',
-      label: tortDateHeading({closed, withClosed}),
-      of: ({day}: Item) => day && formatDay(day, lang, 'short'),
-      as: 'nowrap' as const,
-    },
-    ...(['amount', 'recovered', 'outstanding'] as const).map((part) => ({
-      name: part,
-      label: `tort.list.${part}`,
-      of: (item: Item) => formatBaht(item[part]),
-      as: 'number' as const,
-    })),
-    {name: 'state', label: 'followUp.column.state', of: ({badge}: Item) => badge, as: 'nowrap' as const},
-  ]
-  return listPage(place, 'finding.one', items, columns, t)
 }
 
 /**

@@ -1,30 +1,19 @@
-import {can, canSome, type Deps, recordReadAccess} from '#core'
+import {can, type Deps, recordReadAccess} from '#core'
 import {conflict, forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, getPageViewerContext, parseQueryParams, type Routes, show} from '#web'
-import {choiceFilter, readFilters} from '#web/fields'
-import {agenciesById} from '../../agencies.ts'
-import {addDestroyedDataNotice} from '../../disposal/gap.store.ts'
-import {listOwnAuditUnits} from '../../own-unit.ts'
+import {type Ctx, field, formGroup, getPageViewerContext, type Routes, show} from '#web'
 import {loadAuditorNames, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
 import {assertNotBarredFromFinding, listDisqualifyingAuditorImpairments} from '../finding/barring-impairments.ts'
 import {loadRequestedFinding} from '../finding/finding.routes.ts'
 import type {TortStepKind} from './tables.ts'
 import {correctTortStep, handOverTortCase, recordTortStep, withdrawTortStep} from './tort.actions.ts'
-import {type LoadedTortCase, sortTortsByDueOrClosingDate, tortCrumb, tortPage, tortsPage} from './tort.page.ts'
-import {tortListSource} from './tort.source.ts'
-import {
-  findTortCaseByFinding,
-  listTortSteps,
-  listTortSummaries,
-  loadTortTimeLimits,
-  tortCases,
-  tortStepFileSubject,
-} from './tort.store.ts'
+import {tortList} from './tort.list.ts'
+import {type LoadedTortCase, tortCrumb, tortPage} from './tort.page.ts'
+import {findTortCaseByFinding, listTortSteps, loadTortTimeLimits, tortCases, tortStepFileSubject} from './tort.store.ts'
 import {
   activeTortSteps,
   calculateTortAmounts,
@@ -117,7 +106,7 @@ function requireAllowedStep(ctx: Ctx, tort: LoadedTortCase, kind: TortStepKind):
 
 /** Registers the routes of tort liability cases. A case's address is nested under its finding's address. */
 export function tortRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: tortsPath, page: (ctx) => loadList(ctx, deps), sheet: (ctx) => loadSheet(ctx, deps)})
+  serveList(router, deps, tortList)
   router.get(`${tortsPath}/:id`, (ctx) => redirectToCase(ctx, deps))
   router.get(tortRoute, (ctx) => showCase(ctx, deps))
 
@@ -229,38 +218,6 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     run: (tx, {finding}, input, {version}) => handOverTortCase(tx, finding.id, {...input, version}),
     flash: 'tort.said.handedOver',
   })
-}
-
-async function readTorts(ctx: Ctx, deps: Deps) {
-  const reader = getPageViewerContext(ctx, deps)
-  const {ability, today} = reader
-  if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
-  const {state} = readFilters(parseQueryParams(ctx), {state: choiceFilter(['open', 'closed', 'all'])})
-  const closed = state === 'closed'
-  const withClosed = state === 'all'
-  const listTorts = async (which: 'open' | 'closed') =>
-    sortTortsByDueOrClosingDate(await listTortSummaries(deps.db, ability, which, today), which === 'closed')
-  const torts = [...(closed ? [] : await listTorts('open')), ...(closed || withClosed ? await listTorts('closed') : [])]
-  return {reader, read: {torts, closed, withClosed, agencies: await agenciesById(deps.db)}}
-}
-
-async function loadSheet(ctx: Ctx, deps: Deps) {
-  const {reader, read} = await readTorts(ctx, deps)
-  return buildListExport(ctx, deps, {
-    title: 'tort.many',
-    source: tortListSource(read, reader),
-    event: 'audit.torts.exported',
-  })
-}
-
-async function loadList(ctx: Ctx, deps: Deps) {
-  const {reader, read} = await readTorts(ctx, deps)
-  const list = await applyListSortAndGrouping(ctx, tortListSource(read, reader))
-  const torts = list.rows ?? read.torts
-  const page = list.complete({...tortsPage({...read, torts}, reader), export: buildListExportLink(ctx, torts)})
-  const [unit] =
-    read.closed || read.withClosed ? await listOwnAuditUnits(deps.db, reader.ability, 'read', 'TortCase') : []
-  return unit ? await addDestroyedDataNotice(page, deps.db, {unitId: unit.id}, reader.t) : page
 }
 
 /** Redirects from a case's ID, which the audit trail uses in links, to the case's page under its finding. */

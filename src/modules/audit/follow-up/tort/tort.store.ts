@@ -213,7 +213,7 @@ export async function countOpenTorts(db: Reader, ability: Ability): Promise<numb
  * A tort case's status for lists and panels. `id` is the finding's ID, and `caseId` is null until the case is opened.
  */
 export type TortSummary = TortStatus &
-  Pick<FindingTable, 'state' | 'damage'> & {
+  Pick<FindingTable, 'state' | 'damage' | 'issuedOn'> & {
     id: string
     unitId: string
     title: string

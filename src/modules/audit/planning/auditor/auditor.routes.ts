@@ -2,7 +2,6 @@ import {type Action, can, canSome, type Deps, hasRole, type Translate} from '#co
 import {forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {
   type Ctx,
@@ -90,7 +89,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => loadRequestedAuditor(ctx, deps),
     above: (row, t) => [listCrumb(t), {label: fullName(row), href: auditorPath(row.id)}],
   })
-  listRoutes(router, deps, {path: auditorsPath, view: 'audit/auditor/index', page: (ctx) => loadAuditors(ctx, deps)})
+  router.get(auditorsPath, async (ctx) => show(ctx, deps, 'audit/auditor/index', await loadAuditors(ctx, deps)))
   router.get(auditorRoute, (ctx) => showAuditor(ctx, deps))
   form('dutyForm', {
     path: `${auditorRoute}/duties/new`,

@@ -1,9 +1,9 @@
-import {type Action, can, canSome, type Deps, type Translate} from '#core'
-import {conflict, notFound} from '#lib'
+import {type Action, can, type Deps, type Translate} from '#core'
+import {conflict} from '#lib'
 import {decisionStateBadge} from '#services/approvals'
 import {showIssuedDocument} from '#services/documents'
 import {loadTimeline, type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {createSignerWidgets} from '#services/signatures'
 import {formatDay} from '#thai'
 import {
@@ -15,7 +15,6 @@ import {
   fact,
   formGroup,
   getPageViewerContext,
-  listPage,
   loadRecordPanels,
   type PageViewerContext,
   type Panel,
@@ -27,7 +26,6 @@ import {
   withdrawalForm,
 } from '#web'
 import {approvalStateTones, buildDraftActionMenu} from '../../approval.ts'
-import {auditTabs} from '../../audit-tabs.ts'
 import {recordCharterApproval} from '../../from-paper/approval.actions.ts'
 import {
   approvalAndPublicationFields,
@@ -54,6 +52,7 @@ import {
   reviewCharter,
 } from './audit-charter.actions.ts'
 import {charterReviewFields, charterTextFields, publicationFields} from './audit-charter.fields.ts'
+import {charterList} from './audit-charter.list.ts'
 import {charterApproval, charterMemoTemplate} from './audit-charter.paper.ts'
 import {charterById, charters, listCharterReviews, visibleCharters} from './audit-charter.store.ts'
 import {charterApprovalKindName, charterPath, charterReviewRuleId, chartersPath} from './audit-charter.ts'
@@ -64,38 +63,6 @@ const charterBadge = ({state}: AuditCharterTable, t: Translate) => ({
   tone: approvalStateTones[state],
   label: t(`audit.state.${state}`),
 })
-
-function chartersPage(rows: AuditCharterTable[], {ability, lang, t}: PageViewerContext) {
-  const title = t('audit.charter.one')
-  const draft = rows.some(({state}) => state === 'draft' || state === 'proposed')
-  return listPage(
-    {
-      title,
-      lead: t('audit.charter.lead'),
-      ...auditTabs('charter', ability, t),
-      add: canSome(ability, 'draft', 'AuditCharter') && !draft ? `${chartersPath}/new` : null,
-      addLabel: t('audit.charter.new.title'),
-      empty: {why: t('audit.charter.none'), todo: t('audit.charter.noneTodo'), action: null},
-    },
-    'audit.charter.one',
-    rows.map((row) => ({
-      id: row.id,
-      href: charterPath(row.id),
-      name: formatEditionName(row, t),
-      badge: charterBadge(row, t),
-      approvedOn: row.approvedOn ? formatDay(row.approvedOn, lang, 'short') : null,
-      publishedOn: row.publishedOn ? formatDay(row.publishedOn, lang, 'short') : null,
-      reviewedOn: row.reviewedOn ? formatDay(row.reviewedOn, lang, 'short') : null,
-    })),
-    [
-      {label: 'audit.state.title', of: ({badge}) => badge},
-      {label: 'audit.approvedOn', of: ({approvedOn}) => approvedOn, as: 'nowrap'},
-      {label: 'audit.publishedOn', of: ({publishedOn}) => publishedOn, as: 'nowrap'},
-      {label: 'audit.charter.reviewedOn', of: ({reviewedOn}) => reviewedOn, as: 'nowrap'},
-    ],
-    t,
-  )
-}
 
 type AuditCharterPageData = {
   row: AuditCharterTable
@@ -158,7 +125,7 @@ function requireDraft({state}: AuditCharterTable): void {
 }
 
 export function charterRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: chartersPath, page: (ctx) => loadCharters(ctx, deps)})
+  serveList(router, deps, charterList)
   formGroup<string>(router, deps, {...group, above: (_, t) => [listCrumb(t)]})('new', {
     path: `${chartersPath}/new`,
     postTo: chartersPath,
@@ -260,13 +227,6 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => proposeCharter(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
-}
-
-async function loadCharters(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'AuditCharter')) throw notFound()
-  const rows = await visibleCharters(deps.db, ability)
-  return chartersPage(rows, getPageViewerContext(ctx, deps))
 }
 
 async function showCharter(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,15 +1,12 @@
-import {type Action, can, canSome, type Deps, type Translate} from '#core'
+import {type Action, can, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {defineSimpleListPage} from '#services/lists'
-import {formatDay, formatNumber} from '#thai'
+import {formatDay} from '#thai'
 import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {approvalStateTones, buildDraftActionMenu} from '../../approval.ts'
-import {auditTabs} from '../../audit-tabs.ts'
 import {type ApprovalRequestSummary, buildReturnedDraftNotice} from '../../paper-refs.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {type AuditableAreaAuditHistory, formatAuditHistorySummary} from '../universe/track-record.ts'
-import {visibleLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
   filterItemsOfClosedAgencies,
   findLongTermSubmissionProblem,
@@ -61,38 +58,6 @@ const editionBadge = ({state}: LongTermAuditPlanTable, t: Translate) => ({
   tone: approvalStateTones[state],
   label: t(`audit.state.${state}`),
 })
-
-export const longTermPlanList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: longTermPlansPath,
-    messages: 'audit.longTerm',
-    title: 'audit.longTerm.one',
-    lead: 'audit.longTerm.lead',
-    allows: (ability) => canSome(ability, 'read', 'LongTermAuditPlan'),
-    items: async ({ability, lang, t}) =>
-      (await visibleLongTermPlans(deps.db, ability)).map((row) => ({
-        id: row.id,
-        href: longTermPlanPath(row.id),
-        name: formatLongTermPlanName(row, t),
-        under: editionName(row, t),
-        edition: editionName(row, t),
-        badge: editionBadge(row, t),
-        planned: row.items,
-        approvedOn: row.approvedOn ? formatDay(row.approvedOn, lang, 'short') : null,
-      })),
-    columns: [
-      {label: 'audit.state.title', of: ({badge}) => badge},
-      {label: 'audit.longTerm.itemCount', of: ({planned}) => formatNumber(planned), as: 'number'},
-      {label: 'audit.approvedOn', of: ({approvedOn}) => approvedOn, as: 'nowrap'},
-    ],
-    place({ability, t}) {
-      const add = canSome(ability, 'draft', 'LongTermAuditPlan') ? `${longTermPlansPath}/new` : null
-      const addLabel = t('audit.longTerm.new.title')
-      const action = add ? {label: addLabel, href: add} : null
-      const empty = {why: t('audit.longTerm.none'), todo: t('audit.longTerm.noneTodo'), action}
-      return {...auditTabs('longTerm', ability, t), add, addLabel, empty}
-    },
-  })
 
 type LongTermAuditPlanPageData = {
   row: LongTermAuditPlanTable

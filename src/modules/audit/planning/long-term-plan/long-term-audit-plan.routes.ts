@@ -4,7 +4,7 @@ import {conflict, idPattern, notFound} from '#lib'
 import {paperApprovalFields, withTextCorrection} from '#services/approvals'
 import {showIssuedDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {createSignerWidgets} from '#services/signatures'
 import {fiscalYearOf} from '#thai'
 import {
@@ -51,7 +51,8 @@ import {
   longTermPlanFields,
   validateLongTermPlanDuration,
 } from './long-term-audit-plan.fields.ts'
-import {formatLongTermPlanName, longTermPlanList, longTermPlanPage} from './long-term-audit-plan.page.ts'
+import {longTermPlanList} from './long-term-audit-plan.list.ts'
+import {formatLongTermPlanName, longTermPlanPage} from './long-term-audit-plan.page.ts'
 import {longTermPlanApprovalKind, longTermPlanMemoTemplate} from './long-term-audit-plan.paper.ts'
 import {listLongTermEditions, longTermPlans} from './long-term-audit-plan.store.ts'
 import {
@@ -88,7 +89,7 @@ function requireDraft({state}: LongTermAuditPlanTable): void {
 }
 
 export function longTermPlanRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, longTermPlanList(deps))
+  serveList(router, deps, longTermPlanList)
   formGroup(router, deps, {...group, above: (_, t) => [listCrumb(t)]})('new', {
     path: `${longTermPlansPath}/new`,
     postTo: longTermPlansPath,

@@ -1,20 +1,17 @@
-import {type Action, can, canSome, type Deps, type Translate} from '#core'
-import {pluckIds, readJson} from '#lib'
+import {type Action, can, type Translate} from '#core'
+import {readJson} from '#lib'
 import {decisionStateBadge} from '#services/approvals'
 import {approvedEditionPath} from '#services/documents'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {defineSimpleListPage} from '#services/lists'
 import {fiscalYearOf, formatBaht, formatDay} from '#thai'
 import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {approvalStateTones, buildDraftActionMenu} from '../../approval.ts'
-import {auditTabs} from '../../audit-tabs.ts'
 import {type ApprovalRequestSummary, buildReturnedDraftNotice} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../../tables.ts'
 import {formatUnscoredAreasWarning, riskPath} from '../risk/risk-assessment.ts'
 import {scheduleYearPath} from '../schedule/slot.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath} from '../universe/auditable.ts'
-import {listAnnualPlanEditions, visiblePlans} from './annual-audit-plan.store.ts'
 import {
   type CarryOverOutcome,
   calculatePlanCapacity,
@@ -345,46 +342,3 @@ export function buildPlanWarningNotice(
   const found = objections.flatMap(([text, href]) => (text ? [{text, href}] : []))
   return found.length === 0 ? null : {tone: 'attention', title: t('audit.against.title'), text: null, items: found}
 }
-
-/** The plans of all years, the latest first. */
-export const planList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: plansPath,
-    messages: 'audit.plan',
-    lead: 'audit.plan.lead',
-    todo: 'audit.plan.noneTodo',
-    allows: (ability) => canSome(ability, 'read', 'AnnualAuditPlan'),
-    async items({ability, lang, t}) {
-      const plans = await visiblePlans(deps.db, ability)
-      const editions = await listAnnualPlanEditions(deps.db, pluckIds(plans))
-      const day = (of: string | null) => (of ? formatDay(of, lang, 'short') : null)
-      return plans.map((plan) => {
-        const inspects = can(ability, 'inspect', 'AnnualAuditPlan', plan)
-        const shown = editions.find(({planId, state}) => planId === plan.id && (inspects || state === 'approved'))
-        const edition = shown && shown.number > 1 ? t('audit.plan.editionNumber', {number: shown.number}) : null
-        return {
-          id: plan.id,
-          href: planPath(plan.id),
-          name: formatAnnualPlanName(plan.fiscalYear, t),
-          badge: shown ? editionBadge(shown, t) : null,
-          under: edition,
-          edition,
-          approvedOn: day(plan.approvedOn),
-          publishedOn: day(plan.publishedOn),
-        }
-      })
-    },
-    columns: [
-      {label: 'audit.state.title', of: ({badge}) => badge},
-      {label: 'audit.approvedOn', of: ({approvedOn}) => approvedOn, as: 'nowrap'},
-      {label: 'audit.publishedOn', of: ({publishedOn}) => publishedOn, as: 'nowrap'},
-    ],
-    add: {
-      path: `${plansPath}/new`,
-      label: 'audit.planForm.new.title',
-      allows: (ability) => canSome(ability, 'draft', 'AnnualAuditPlan'),
-    },
-    title: 'audit.nav',
-    exportName: 'audit.plan.many',
-    place: ({ability, t}) => auditTabs('plans', ability, t),
-  })

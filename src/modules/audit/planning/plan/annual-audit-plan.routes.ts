@@ -2,7 +2,7 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {showIssuedDocument} from '#services/documents'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, getPageViewerContext, parseQueryParams, type Routes, show} from '#web'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
@@ -10,7 +10,8 @@ import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import {plannableYearSchema} from '../universe/auditable.ts'
 import {createAnnualPlan} from './annual-audit-plan.actions.ts'
-import {planList, planPage} from './annual-audit-plan.page.ts'
+import {planList} from './annual-audit-plan.list.ts'
+import {planPage} from './annual-audit-plan.page.ts'
 import {annualPlanMemoTemplate} from './annual-audit-plan.paper.ts'
 import {listAnnualPlanEditions, visiblePlans} from './annual-audit-plan.store.ts'
 import {planPath, plansPath} from './annual-audit-plan.ts'
@@ -21,7 +22,7 @@ import {planItemRoutes} from './plan-item.routes.ts'
 import {loadAnnualPlanPageData, loadCurrentAndPreviousPlans, loadRequestedAnnualPlan} from './read-plan.ts'
 
 export function planRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, planList(deps))
+  serveList(router, deps, planList)
   newPlanRoutes(router, deps)
   router.get(planRoute, (ctx) => showPlan(ctx, deps))
   router.get(`${planRoute}/print`, (ctx) => showPrint(ctx, deps))

@@ -1,8 +1,16 @@
 import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {showDocument, showIssuedDocument} from '#services/documents'
-import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, getPageViewerContext, parseFields, type Routes, translatorFor} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  field,
+  getPageViewerContext,
+  parseFields,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {agenciesById, loadAgenciesOfYear} from '../../agencies.ts'
 import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
@@ -99,7 +107,7 @@ const scoreOptions = (key: RiskFactorKey, scale: number, {last, suggested}: Risk
   })
 
 export function riskRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: riskPath, view: 'audit/risk/index', page: (ctx) => loadRiskPage(ctx, deps)})
+  router.get(riskPath, async (ctx) => show(ctx, deps, 'audit/risk/index', await loadRiskPage(ctx, deps)))
   router.get(`${riskPath}/print`, (ctx) => showPrint(ctx, deps))
   conclusionRoutes(router, deps)
   basisRoutes(router, deps)

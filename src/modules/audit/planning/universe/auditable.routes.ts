@@ -1,27 +1,22 @@
-import {can, canSome, type Deps, type Translate} from '#core'
-import {notFound} from '#lib'
+import type {Deps, Translate} from '#core'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
-import {fiscalYearOf} from '#thai'
+import {serveList} from '#services/lists'
 import {
   type Ctx,
   field,
   getPageViewerContext,
   parseFields,
-  parseQueryParams,
   type Routes,
   show,
   translatorFor,
   withdrawalButton,
 } from '#web'
 import {optionalCheckboxValuesSchema} from '#web/fields'
-import {agencyOptions, listAuditableAgencies, loadAgenciesOfYear} from '../../agencies.ts'
-import {requireOwnAuditUnit} from '../../own-unit.ts'
+import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {findDraftPlanId} from '../plan/annual-audit-plan.store.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {listPlansAuditingArea} from '../plan/plan-item.store.ts'
-import {loadPlanningBasis, loadPlanningYears} from '../plan/planning-basis.store.ts'
-import {riskLevelThresholds} from '../plan/planning-basis.ts'
+import {loadPlanningBasis} from '../plan/planning-basis.store.ts'
 import {findRiskAssessment, listAuditorRiskScores} from '../risk/risk-assessment.store.ts'
 import {isRiskAssessmentConcluded} from '../risk/risk-assessment.ts'
 import {
@@ -40,26 +35,11 @@ import {
 } from './auditable.fields.ts'
 import {auditablePage} from './auditable.page.ts'
 import {type AuditableRow, listAuditableInOtherYears, listYearAuditables} from './auditable.store.ts'
-import {
-  auditablePath,
-  parseUniverseCursor,
-  readUniverseFilter,
-  type UniverseCursor,
-  universePath,
-  universeYearPath,
-} from './auditable.ts'
-import {
-  buildAuditableListQuery,
-  countAuditables,
-  listAuditables,
-  listAuditablesForExport,
-  maxCountedAuditables,
-  universePageSize,
-} from './auditable-list.store.ts'
+import {auditablePath, universePath, universeYearPath} from './auditable.ts'
 import {listOfficeDutyGroups, type OfficeDutyGroup, officeDutyGroupKeys} from './office-duties.ts'
 import {formatAuditYearAndEndDate} from './track-record.page.ts'
 import {listAuditAreaLinks, listAuditsAtAreaAgency, loadAuditHistoryLookup} from './track-record.store.ts'
-import {buildAuditUniverseFilters, universePage} from './universe.page.ts'
+import {universeList} from './universe.list.ts'
 import {
   assertUniverseNotFrozen,
   createAuditableAreaFormGroup,
@@ -67,8 +47,6 @@ import {
   loadRequestedAuditable,
   type UniverseYear,
 } from './universe-forms.ts'
-import {hasUncopiedLastYearAuditables} from './universe-import.store.ts'
-import {buildAuditUniverseSheet} from './universe-workbook.ts'
 
 const dutiesField = field.custom(
   {kind: 'checkboxes', label: 'audit.officeDuties.of', optional: true},
@@ -120,17 +98,6 @@ function officeDutyRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Parses the filter of a request for the audit universe, and loads the unit's years and planning criteria. */
-async function requestedUniverse(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'Auditable')) throw notFound()
-  const unit = await requireOwnAuditUnit(deps.db, ability, 'read', 'Auditable')
-  const query = parseQueryParams(ctx)
-  const filter = readUniverseFilter(query, fiscalYearOf(deps.clock.today()))
-  const {years, basis} = await loadPlanningYears(deps.db, unit.id, filter.year)
-  return {unit, query, filter, years, basis, asks: buildAuditableListQuery(filter, unit.id, riskLevelThresholds(basis))}
-}
-
 const auditableRoute = `${universePath}/:id`
 
 /**
@@ -139,73 +106,10 @@ const auditableRoute = `${universePath}/:id`
  */
 export function universeRoutes(router: Routes, deps: Deps): void {
   officeDutyRoutes(router, deps)
-  listRoutes(router, deps, {
-    path: universePath,
-    view: 'audit/universe/index',
-    page: (ctx) => loadPage(ctx, deps),
-    filters: (ctx) => loadFilters(ctx, deps),
-    sheet: (ctx) => loadSheet(ctx, deps),
-  })
+  serveList(router, deps, universeList)
   formRoutes(router, deps)
   router.get(auditableRoute, (ctx) => showAuditable(ctx, deps))
   trackRecordRoutes(router, deps)
-}
-
-async function loadPage(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  const {unit, query, filter, years, basis, asks} = await requestedUniverse(ctx, deps)
-  const from = parseUniverseCursor(query)
-  const yearOf = (wanted: number) => years.find(({fiscalYear}) => fiscalYear === wanted)
-  const year = yearOf(filter.year)
-  const narrowed = Object.keys(filter).length > 1
-  const drafts = can(ability, 'draft', 'Auditable', {unitId: unit.id})
-  return universePage(
-    {
-      rows: await listAuditables(deps.db, ability, asks, {from, limit: universePageSize + 1}),
-      trackOf: await loadAuditHistoryLookup(deps.db, unit.id),
-      filter,
-      counted: narrowed ? await countAuditables(deps.db, ability, asks, maxCountedAuditables + 1) : (year?.things ?? 0),
-      onFirst: from === null,
-      years: years.map(({fiscalYear}) => fiscalYear),
-      basis,
-      agencies: await loadAgenciesOfYear(deps.db, filter.year),
-      frozen: (year?.frozenAt ?? null) !== null,
-      may: {
-        draft: drafts,
-        copy:
-          drafts &&
-          (year?.frozenAt ?? null) === null &&
-          (yearOf(filter.year - 1)?.things ?? 0) > 0 &&
-          (await hasUncopiedLastYearAuditables(deps.db, unit.id, filter.year)),
-      },
-    },
-    getPageViewerContext(ctx, deps),
-  )
-}
-
-async function loadFilters(ctx: Ctx, deps: Deps) {
-  const {filter} = await requestedUniverse(ctx, deps)
-  return buildAuditUniverseFilters(filter, await listAuditableAgencies(deps.db), translatorFor(ctx))
-}
-
-async function loadSheet(ctx: Ctx, deps: Deps) {
-  const {caller} = ctx.state
-  const {unit, filter, asks} = await requestedUniverse(ctx, deps)
-  const fetch = (from: UniverseCursor | null, limit: number) =>
-    listAuditablesForExport(deps.db, caller.ability, asks, {from, limit})
-  const known = {
-    agencies: await loadAgenciesOfYear(deps.db, filter.year),
-    trackOf: await loadAuditHistoryLookup(deps.db, unit.id),
-  }
-  const sheet = buildAuditUniverseSheet(filter.year, fetch, known, translatorFor(ctx))
-  const eventOf = (count: number) => ({
-    type: 'audit.universe.exported',
-    subject: 'Unit',
-    subjectId: unit.id,
-    unitId: unit.id,
-    after: {rows: count, ...filter},
-  })
-  return {...sheet, eventOf}
 }
 
 async function showAuditable(ctx: Ctx, deps: Deps): Promise<void> {

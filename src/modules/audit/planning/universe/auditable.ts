@@ -68,12 +68,6 @@ export function readUniverseFilter(query: Query, thisYear: number): UniverseFilt
   return {year, ...(text ? {text} : {}), ...filters}
 }
 
-export const universeFilterParams = (filter: UniverseFilter, without?: keyof UniverseFilter): [string, string][] =>
-  (['year', 'text', 'agency', 'kind', 'source', 'level'] as const).flatMap((key): [string, string][] => {
-    const value = filter[key]
-    return value === undefined || key === without ? [] : [[key === 'text' ? 'q' : key, String(value)]]
-  })
-
 /** A paging cursor in the list of auditable areas. */
 export type UniverseCursor = {sortKey: string; id: string}
 

@@ -8,6 +8,7 @@ import {
   insertTestWorkingPaper,
   setUpAuditInFieldwork,
 } from '../../../../support/modules/audit/findings.ts'
+import {rowText} from '../../../../support/pages/list-rows.ts'
 import {findTodayTaskLinkingTo} from '../../../../support/services/tasks.ts'
 
 test('a draft finding may be incomplete and lists its missing parts; an issued finding can no longer be edited', async (t) => {
@@ -15,13 +16,9 @@ test('a draft finding may be incomplete and lists its missing parts; an issued f
   const whole = await add()
   const part = await add({title: 'ยังไม่ครบ', cause: '', owner: '', dueOn: ''})
   const list = await readPageJson(auditor, `${path}/findings`)
-  t.deepEqual(
-    list.items.map(({number, missing}: {number: number; missing: string | null}) => ({number, missing})),
-    [
-      {number: 1, missing: null},
-      {number: 2, missing: 'สาเหตุ, ผู้รับผิดชอบ, กำหนดแล้วเสร็จ'},
-    ],
-  )
+  t.is(list.items.length, 2)
+  t.notRegex(rowText(list.items[0]), /สาเหตุ/)
+  t.regex(rowText(list.items[1]), /^2\. ยังไม่ครบ.*สาเหตุ, ผู้รับผิดชอบ, กำหนดแล้วเสร็จ/)
   t.is((await readPageJson(auditor, part)).missing, 'สาเหตุ, ผู้รับผิดชอบ, กำหนดแล้วเสร็จ')
   t.like(await rowOf(whole), {wronglyPaid: 1_250_050, toReturn: 1_250_050, returned: null, state: 'draft'})
   const issued = await transact(deps, chief.caller, async (tx) =>

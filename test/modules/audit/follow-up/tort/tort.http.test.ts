@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {awaitPendingAccessLogWrites} from '#core'
+import {awaitPendingAccessLogWrites, translator} from '#core'
 import type {TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {
   extractFormErrors,
@@ -20,6 +20,7 @@ import {rowText} from '../../../../support/pages/list-rows.ts'
 import {isTextStoredUnencrypted} from '../../../../support/services/stored-files.ts'
 import {listTodayRows} from '../../../../support/services/tasks.ts'
 
+const th = translator('th')
 const persons = 'นายสมมุติ ต้องชดใช้'
 
 /** Sets up a State Audit Office finding that involves damage, and a second auditor. */
@@ -46,7 +47,7 @@ const idOf = (who: TestPersonWithClient) => who.caller.actor.officialId ?? ''
 test('a tort case is tracked from the damage report to the last payment', async (t) => {
   const {auditor, governor, tort, take, ruled} = await damaged(t)
   t.like((await readPageJson(governor, '/audit/torts')).items, [
-    {href: tort, next: 'report', day: '2026-11-12', amount: 100_000_00},
+    {href: tort, next: th('tort.next.report'), dueOn: '2026-11-12', amount: 100_000_00},
   ])
   await ruled()
   await take('sent', {onDay: '7/12/2569'})
@@ -71,7 +72,9 @@ test('a tort case is tracked from the damage report to the last payment', async 
   await take('closed', {onDay: '15/1/2570', words: 'ชดใช้ครบแล้ว'})
   t.like(await readPageJson(auditor, tort), {next: null, outstanding: 0, badge: {tone: 'good'}})
   t.is((await readPageJson(auditor, '/audit/torts')).total, 0)
-  t.like((await readPageJson(auditor, '/audit/torts?state=closed')).items, [{day: '2027-01-15', recovered: 80_000_00}])
+  t.like((await readPageJson(auditor, '/audit/torts?state=closed')).items, [
+    {closedOn: '2027-01-15', recovered: 80_000_00},
+  ])
   for (const lang of ['th', 'en']) t.is((await auditor.client.get(`${tort}?lang=${lang}`)).status, 200)
 })
 
@@ -218,7 +221,7 @@ test('only the chief auditor closes a case early, and withdrawing the closure re
   await take('closed', closing, chief)
   t.is((await readPageJson(chief, '/audit/torts')).total, 0)
   await postAndAssertAccepted(t, chief, `${tort}/withdrawal`, {reason: 'พบหลักฐานใหม่', version: '2'})
-  t.like((await readPageJson(chief, '/audit/torts')).items, [{next: 'report'}])
+  t.like((await readPageJson(chief, '/audit/torts')).items, [{next: th('tort.next.report')}])
 })
 
 test('time limits come from the office’s settings, and the page states this', async (t) => {

@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {setUpAuditOffice} from '../../../../support/modules/audit/audit-office.ts'
 import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/modules/audit/auditables.ts'
+import {rowText} from '../../../../support/pages/list-rows.ts'
 
 const risk = '/audit/risk'
 const year = '2571'
@@ -103,7 +104,7 @@ test('planning criteria set for a later year affect risk scores, risk levels and
   const latest = await postAndAssertAccepted(t, auditor, '/audit/universe', auditableInput(agency, {year: '2575'}))
   const listed = async () => {
     const {items} = await readPageJson(chief, '/audit/universe?year=2573')
-    return items.map(({outside}: {outside: string | null}) => outside !== null)
+    return items.map(rowText).map((text: string) => text.includes('นอกอำนาจหน้าที่'))
   }
   t.deepEqual(await listed(), [false])
   await postAndAssertAccepted(t, chief, `${risk}/basis`, basis('2575', {sources: ['province']}))

@@ -53,7 +53,7 @@ test('an auditable area’s last audit date is the end date of its engagement’
   const {bring, listed, chief, engagement, road: path} = await underWay(t)
   t.is((await listed(2571)).lastAuditedOn, null, 'planned is not audited')
   await bring(ended)
-  t.like(await listed(2571), {lastAuditedOn: '2026-12-18', never: ''})
+  t.like(await listed(2571), {lastAuditedOn: '2026-12-18'})
   t.is((await listed(2571, 'โครงการขุดบ่อบาดาล')).lastAuditedOn, null)
   const page = (await chief.client.get(path)).text
   t.regex(page, /18 ธันวาคม พ\.ศ\. 2569/)

@@ -1,10 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
 import {newId} from '#lib'
 import {countQueries} from '../../../../support/databases/queries.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/modules/audit/auditables.ts'
+import {type ListCell, rowText} from '../../../../support/pages/list-rows.ts'
 
 const list = '/audit/universe'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -18,12 +20,12 @@ async function universe(t: ExecutionContext) {
   return {...office, agency: id(treasury), add}
 }
 
-type Item = {id: string; name: string; agency: string}
+type Item = {id: string; name: string; agency: string; cells: ListCell[]}
 
 /** All items of the list, page by page. */
 async function allPages(who: TestPersonWithClient, from: string): Promise<Item[]> {
-  const {items, next} = (await readPageJson(who, from)) as {items: Item[]; next: string | null}
-  return next === null ? items : [...items, ...(await allPages(who, next))]
+  const {items, pager} = await readPageJson(who, from)
+  return pager.next === null ? items : [...items, ...(await allPages(who, pager.next))]
 }
 
 /** The cells of the exported workbook, without its headings. */
@@ -119,7 +121,7 @@ test('a department’s budget is outside the audit unit’s remit, and the provi
   t.regex((await auditor.client.get(outside)).text, /นอกอำนาจหน้าที่ของหน่วยนี้/)
   const {items} = await readPageJson(auditor, `${list}?year=2571`)
   t.deepEqual(
-    items.map((item: {name: string; outside: string | null}) => [item.name, item.outside !== null]),
+    items.map((item: Item) => [item.name, rowText(item).includes('นอกอำนาจหน้าที่')]),
     [
       ['โครงการของจังหวัด', false],
       ['ระบบของกรม', true],
@@ -151,11 +153,11 @@ test('the list can be searched and filtered, and each filter has a chip that rem
   const both = await readPageJson(auditor, `${list}?year=2571&kind=fund&source=off-budget`)
   t.deepEqual(
     both.chips.map(({label}: {label: string}) => label),
-    ['กองทุน/เงินนอกงบประมาณ', 'เงินนอกงบประมาณ'],
+    ['ประเภท · กองทุน/เงินนอกงบประมาณ', 'แหล่งเงิน · เงินนอกงบประมาณ'],
   )
   t.is((await readPageJson(auditor, both.chips[0].href)).chips.length, 1)
   const none = await auditor.client.get(`${list}?year=2571&kind=fund&source=province`)
-  t.regex(none.text, /ไม่พบรายการตามเงื่อนไข/)
+  t.true(none.text.includes(translator('th')('list.noneMatch')))
 })
 
 test('paging lists every auditable area once, sorted by agency and name', async (t) => {
@@ -253,7 +255,7 @@ test('a list page takes three queries at any list size, and the first page takes
   const {deps, unit, chief, add} = await universe(t)
   await insertManyAuditables(deps, unit, 60, (at) => ({name: `เรื่อง ${at}`}))
   const beginning = `${list}?year=2571`
-  const {next} = await readPageJson(chief, beginning)
+  const {next} = (await readPageJson(chief, beginning)).pager
   const queries = countQueries(deps)
   const cost = async (path: string) => {
     queries.reset()
@@ -273,7 +275,7 @@ test('a list page takes three queries at any list size, and the first page takes
   t.true((await readPageJson(chief, `${beginning}&kind=project`)).items.some(({name}: Item) => name === 'กกก เรื่องใหม่'))
 })
 
-test('the filters are served as a full page, or as a fragment for an htmx request', async (t) => {
+test('the filter form shows the chosen values, and keeps the year and the search', async (t) => {
   const {auditor, agency, add} = await universe(t)
   await add()
   const address = /href="([^"]+filters[^"]*)"/.exec(
@@ -284,14 +286,12 @@ test('the filters are served as a full page, or as a fragment for an htmx reques
   t.regex(page.text, new RegExp(`<option value="${agency}">`))
   t.regex(page.text, /name="year" value="2571"/)
   t.regex(page.text, /name="q" value="ถนน"/)
-  const part = await auditor.client.get(`${list}/filters?year=2571`, {'HX-Request': 'true'})
-  t.regex(part.text, /<details class="list-filters" id="filters" open>/)
 })
 
 test('the export’s Content-Disposition header has the real file name if it is ASCII, and otherwise a fallback name plus a UTF-8 name', async (t) => {
   const {chief} = await setUpAuditOffice(t)
   const named = async (lang: string) =>
     (await chief.client.get(`${list}/export.xlsx?year=2571&lang=${lang}`)).headers.get('content-disposition') ?? ''
-  t.is(await named('en'), 'attachment; filename="Audit universe 2571.xlsx"')
+  t.is(await named('en'), 'attachment; filename="Audit universe, FY 2028 (2571) 2027-01-15.xlsx"')
   t.regex(await named('th'), /filename="workbook.xlsx"; filename\*=UTF-8''%E0/)
 })

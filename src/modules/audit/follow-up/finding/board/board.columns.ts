@@ -1,28 +1,30 @@
 // The columns of the list of findings.
 import {type Reader, translateGlossaryTermsToEnglish} from '#core'
 import {unitColumn, unitDirectory} from '#modules/personnel'
-import {type ListColumn, notApplicable} from '#services/lists'
+import {type ListColumn, notApplicable, translatedCodes} from '#services/lists'
 import {daysBetween} from '#thai'
 import type {PageViewerContext} from '#web'
 import {calculateFindingBalance} from '../balance.ts'
 import {loadFindingCategories} from '../category/category.store.ts'
 import {awaitsCorrectiveAction} from '../follow-up/follow-up.ts'
 import {buildExternalReplyBadge, externalReplyDueOn} from '../others/others.ts'
-import {severityBadge} from '../severity.ts'
+import {type FindingRepeat, repeatKinds} from '../repeat.store.ts'
+import {severityColumn} from '../severity.ts'
 import {describeTortCaseStatus, type FindingReplyAndTortLookup, getAssessedTortDebt} from './board.obligations.ts'
-import {
-  describeFindingAge,
-  describeFindingDeadline,
-  findingProgressBadge,
-  findingProgressLabels,
-  getFindingProgress,
-} from './board.page.ts'
+import {describeFindingAge, describeFindingDeadline, progressColumn} from './board.page.ts'
 import type {ExportedFinding, FindingsBoardRow} from './board.store.ts'
 
-/** The texts of a finding are read only for `longColumns`, and its reply and tort case only for `obligationColumns`. */
-export type ListedFinding = FindingsBoardRow & Partial<ExportedFinding> & Partial<ReturnType<FindingReplyAndTortLookup>>
+/**
+ * The texts of a finding are read only for `longColumns`, its reply and tort case only for `obligationColumns`, and what
+ * it repeats only for `repeatColumns`.
+ */
+export type ListedFinding = FindingsBoardRow &
+  Partial<ExportedFinding> &
+  Partial<ReturnType<FindingReplyAndTortLookup> & FindingRepeat>
 
 export const longColumns = ['respondedOn', 'lastFollowedUpOn', 'receivedOn', 'conditionFound', 'recommendation']
+
+export const repeatColumns = ['repeat', 'repeatOf']
 
 export const obligationColumns = [
   'replyLetter',
@@ -78,22 +80,8 @@ export async function buildFindingColumns(
     text('title', (row) => row.title),
     {...named('from'), value: (row) => row.engagementTitle ?? t(`followUp.source.${row.source}`), under: 'title'},
     {...text('letter', (row) => row.sourceLetter), under: 'title'},
-    {
-      ...named('severity'),
-      value: (row) => row.severity,
-      order: severities,
-      tone: (row) => severityBadge(row, severities).tone,
-      width: 'nowrap',
-    },
-    {
-      ...named('state'),
-      value: getFindingProgress,
-      valueLabel: (progress) =>
-        Object.hasOwn(findingProgressLabels, progress) ? t(findingProgressLabels[progress] ?? '') : progress,
-      order: Object.keys(findingProgressLabels),
-      tone: (row) => findingProgressBadge(row, t).tone,
-      remarks: listStateRemarks,
-    },
+    severityColumn(severities, t),
+    {...progressColumn(t), remarks: listStateRemarks},
     {...day('issuedOn', (row) => row.issuedOn), remarks: (row) => [describeFindingAge(row, today, t)]},
     day('respondedOn', (row) => row.respondedOn ?? null),
     {
@@ -144,5 +132,15 @@ export async function buildFindingColumns(
       averagedOnly: true,
       bands: [31, 91, 181, 366],
     },
+    {
+      ...named('daysToClose'),
+      kind: 'number',
+      value: ({issuedOn, closedOn}) => (closedOn ? issuedOn && daysBetween(issuedOn, closedOn) : notApplicable),
+      sortOnly: true,
+      averagedOnly: true,
+      bands: [31, 91, 181, 366],
+    },
+    {...named('repeat'), value: (row) => row.repeat ?? null, ...translatedCodes(repeatKinds, 'followUp.repeat', t)},
+    text('repeatOf', (row) => row.repeatOf ?? notApplicable),
   ]
 }

@@ -1,10 +1,12 @@
 // The list of the province's findings, the most urgent first.
 import {can, canSome} from '#core'
 import {forbidden} from '#lib'
-import {defineList, type ListFilter, type ListRequest} from '#services/lists'
+import {defineList, type ListFilter, type ListQuery, type ListRequest, listFilteredColumnNames} from '#services/lists'
 import {formatWithCommas} from '#thai'
 import {buildTranslatedOptions, toUntranslatedOptions} from '#web'
 import {agenciesById, agencyOptions, listAuditableAgencies} from '../../../agencies.ts'
+import {listDestroyedDataNotes} from '../../../disposal/gap.store.ts'
+import {recoveriesPath} from '../../recovery/recovery.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
 import {tortsPath} from '../../tort/tort.ts'
 import {listCurrentAndUsedCategories} from '../category/category.store.ts'
@@ -92,6 +94,7 @@ async function loadPageParts(request: ListRequest, units: string[], filter: Boar
     links: [
       {label: t('followUpRound.many'), href: `${findingsPath}/rounds`},
       {label: t('followUp.report.title'), href: `${findingsPath}/report`},
+      {label: t('recovery.many'), href: recoveriesPath},
       canRecord && {label: t('auditPaper.findings.title'), href: `${findingsPath}/import`},
     ],
     quickFilters: await loadQuickFilters(request, counts),
@@ -99,6 +102,12 @@ async function loadPageParts(request: ListRequest, units: string[], filter: Boar
     slots: {cards},
   }
 }
+
+/** Whether an address filters or counts by something that only closed findings have. */
+const asksAboutClosure = (query: ListQuery): boolean =>
+  [...listFilteredColumnNames(query), query.countBy, query.measure].some((name) =>
+    /closedOn|daysToClose/.test(name ?? ''),
+  )
 
 export const findingList = defineList<ListedFinding>({
   path: findingsPath,
@@ -121,13 +130,36 @@ export const findingList = defineList<ListedFinding>({
       keywords: 'เรียกเงินคืน หนี้ debt',
     },
     {title: 'followUp.reports.byCategory', query: {state: 'all', countBy: 'category,issuedOn'}},
+    {
+      title: 'followUp.reports.bySeverity',
+      query: {state: 'all', countBy: 'agency,severity'},
+      keywords: 'ความรุนแรง ร้ายแรง serious',
+    },
+    {
+      title: 'followUp.reports.repeated',
+      query: {state: 'all', 'not.repeat': 'no', countBy: 'agency,repeat'},
+      keywords: 'ซ้ำซาก เกิดซ้ำ recurring repeat',
+    },
+    {
+      title: 'followUp.reports.closed',
+      query: {
+        state: 'closed',
+        'in.closedOn': 'last3FiscalYears',
+        countBy: 'closedOn:quarter',
+        measure: 'avg:daysToClose',
+      },
+      keywords: 'ปิด แก้ไขแล้ว ระยะเวลา resolved',
+    },
   ],
   async open(request) {
-    const {deps, ability, query, today, purpose} = request
+    const {deps, ability, query, today, purpose, t} = request
     const units = await listInspectableAuditUnitIds(deps.db, ability)
     const [unitId] = units
     if (unitId === undefined) throw forbidden()
-    const filter = readBoardFilter(query)
+    const needsClosed = !query.state && asksAboutClosure(query)
+    const filter = readBoardFilter(needsClosed ? {...query, state: 'all'} : query)
+    // The import of findings reads the workbook of rows, which must therefore end with its last row.
+    const needsNotes = (filter.state === 'all' || filter.state === 'closed') && (purpose !== 'export' || query.countBy)
     const withTexts = purpose === 'export' || Object.keys(query).some((name) => /^(columns|show\.)/.test(name))
     const source = await buildFindingsListSource(deps.db, request, units, filter, withTexts)
     const isWhole = boardQueryParams(filter, 'order').length === 0
@@ -139,6 +171,14 @@ export const findingList = defineList<ListedFinding>({
       }),
       shown: ['title', 'from', 'letter', 'category', 'agency', 'severity', 'issuedOn', 'dueOn', 'state'],
       href: ({id}) => findingPath(id),
+      ...(needsClosed && {implied: {state: 'all'}}),
+      notes: needsNotes
+        ? await listDestroyedDataNotes(
+            deps.db,
+            units.map((id) => ({id})),
+            t,
+          )
+        : [],
       filters: () => loadFilters(request, filter, source.columns.find(({name}) => name === 'severity')?.order ?? []),
       page: ({isPlain}) => loadPageParts(request, units, filter, isPlain),
       keepsStoredValues: true,

@@ -1,5 +1,6 @@
 // The words for a finding's progress, age and deadline.
 import type {Translate} from '#core'
+import type {ListColumn} from '#services/lists'
 import {daysBetween} from '#thai'
 import type {Agency} from '../../../agencies.ts'
 import {calculateFindingBalance} from '../balance.ts'
@@ -19,7 +20,7 @@ import type {BoardFilter} from './board.ts'
 type ProgressFields = Pick<FindingsBoardRow, 'state' | 'doneReportedOn' | 'verifiedOn'>
 
 /** The message keys of the values of `getFindingProgress`, from issue to closure. */
-export const findingProgressLabels: Record<string, string> = {
+const findingProgressLabels: Record<string, string> = {
   issued: 'finding.state.issued',
   responded: 'finding.state.responded',
   'in-progress': 'finding.state.in-progress',
@@ -29,7 +30,7 @@ export const findingProgressLabels: Record<string, string> = {
 }
 
 /** Returns a finding's state, or what it waits for. */
-export function getFindingProgress(row: ProgressFields): string {
+function getFindingProgress(row: ProgressFields): string {
   if (isFindingInFollowUp(row) && row.verifiedOn !== null) return 'verified'
   return awaitsVerification(row) ? 'done' : row.state
 }
@@ -40,6 +41,18 @@ export function findingProgressBadge(row: ProgressFields, t: Translate) {
   if (progress === 'done') return {tone: 'attention' as const, label: t('followUp.state.done')}
   return findingStateBadge(row, t)
 }
+
+export const progressColumn = <Row extends ProgressFields>(t: Translate): ListColumn<Row> => ({
+  name: 'state',
+  label: t('followUp.column.state'),
+  value: getFindingProgress,
+  valueLabel(progress) {
+    if (progress === 'draft' || progress === 'withdrawn') return t(`finding.state.${progress}`)
+    return Object.hasOwn(findingProgressLabels, progress) ? t(findingProgressLabels[progress] ?? '') : progress
+  },
+  order: Object.keys(findingProgressLabels),
+  tone: (row) => findingProgressBadge(row, t).tone,
+})
 
 export const describeFindingAge = ({issuedOn, closedOn}: FindingsBoardRow, today: string, t: Translate) =>
   issuedOn && t(closedOn ? 'followUp.closedAfter' : 'followUp.age', {days: daysBetween(issuedOn, closedOn ?? today)})

@@ -2,8 +2,15 @@
 import type {Reader} from '#core'
 import {type ListQuery, type ListSource, readPages} from '#services/lists'
 import type {PageViewerContext} from '#web'
+import {loadFindingRepeats} from '../repeat.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
-import {buildFindingColumns, type ListedFinding, longColumns, obligationColumns} from './board.columns.ts'
+import {
+  buildFindingColumns,
+  type ListedFinding,
+  longColumns,
+  obligationColumns,
+  repeatColumns,
+} from './board.columns.ts'
 import {loadFindingReplyAndTortLookup} from './board.obligations.ts'
 import {listBoardFindings, listBoardFindingsForExport} from './board.store.ts'
 import {type BoardFilter, buildBoardCursor, formatBoardCursor, parseBoardCursor} from './board.ts'
@@ -31,21 +38,27 @@ export async function buildFindingsListSource(
     return {rows: rows.slice(0, limit), next: last ? {after: formatBoardCursor(buildBoardCursor(last, filter))} : null}
   }
 
-  async function withDetails(rows: readonly ListedFinding[]): Promise<ListedFinding[]> {
+  async function withObligations(rows: readonly ListedFinding[]): Promise<ListedFinding[]> {
     const obligationsOf = await loadFindingReplyAndTortLookup(db, ability, rows, today)
     return rows.map((row) => ({...row, ...obligationsOf(row.id)}))
+  }
+
+  async function withRepeats(rows: ListedFinding[], columnNames: string[]): Promise<ListedFinding[]> {
+    if (!columnNames.some((name) => repeatColumns.includes(name))) return rows
+    const repeats = await loadFindingRepeats(db)
+    return rows.map((row) => ({...row, ...repeats.get(row.id)}))
   }
 
   return {
     columns: await buildFindingColumns(db, reader, severities),
     readPage: pagesOf(withTexts),
-    withDetails,
+    withDetails: async (rows, columnNames) => withRepeats(await withObligations(rows), columnNames),
     async readAll(columnNames: string[]) {
       const needs = (columns: string[]) => columnNames.some((name) => columns.includes(name))
       const rows: ListedFinding[] = []
       for await (const batch of readPages(pagesOf(withTexts || needs(longColumns))))
-        rows.push(...(needs(obligationColumns) ? await withDetails(batch) : batch))
-      return rows
+        rows.push(...(needs(obligationColumns) ? await withObligations(batch) : batch))
+      return withRepeats(rows, columnNames)
     },
   } satisfies ListSource<ListedFinding>
 }

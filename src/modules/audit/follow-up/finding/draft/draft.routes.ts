@@ -6,7 +6,7 @@ import {
   loadBreachesForNewFinding,
   maxBreachesPerFinding,
 } from '#modules/compliance'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {createFormProposals, readProposalAnswers} from '#services/proposed-texts'
 import {formatDay} from '#thai'
 import {
@@ -15,7 +15,6 @@ import {
   type Ctx,
   field,
   formGroup,
-  getPageViewerContext,
   type PageRouteRegistrar,
   pageHead,
   parseQueryParams,
@@ -30,7 +29,6 @@ import {
 } from '#web'
 import {agencyOptions, listAuditableAgencies} from '../../../agencies.ts'
 import {ledgerFindingTexts, saveLedgerFindingTexts} from '../../../analytics/analysis/ledger-finding.texts.ts'
-import {listAuditedAgencies} from '../../../fieldwork/agency/engagement-agency.store.ts'
 import {engagements, findVisibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting} from '../../../fieldwork/engagement/engagement.ts'
 import {loadInspectableEngagement} from '../../../fieldwork/team/finding-access.ts'
@@ -43,10 +41,10 @@ import {
   severityField,
   validateFindingAmounts,
 } from '../finding.fields.ts'
-import {type FindingRow, listInspectableFindings} from '../finding.store.ts'
+import {engagementFindingList} from '../finding.list.ts'
+import type {FindingRow} from '../finding.store.ts'
 import {acceptsDraftFindings, engagementFindingsPath, findingPath} from '../finding.ts'
 import {createFindingFormGroup, findingFormOptions} from '../finding-forms.ts'
-import {engagementFindingsPage} from '../finding-list.page.ts'
 import {listCitableWorkingPapers, listCitedPaperIds} from '../finding-reference.store.ts'
 import {copyChangesToSiblings, listSiblingDrafts} from '../multi-agency/multi-agency.actions.ts'
 import {repeatFindingWidget} from '../repeat.store.ts'
@@ -181,11 +179,7 @@ function requireDraft({state}: FindingRow): void {
 
 /** Routes that list an engagement's findings, and create, edit and withdraw drafts. */
 export function findingDraftRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: engagementFindingsRoute,
-    view: 'audit/finding/index',
-    page: (ctx) => loadFindings(ctx, deps),
-  })
+  serveList(router, deps, engagementFindingList)
   const findingForm = {
     fields: findingFields,
     check: validateFindingAmounts,
@@ -266,14 +260,6 @@ export function findingDraftRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, _, {param}) => removeFindingFile(tx, id, param('file')),
     flash: 'finding.said.fileRemoved',
   })
-}
-
-async function loadFindings(ctx: Ctx, deps: Deps) {
-  const engagement = await loadInspectableEngagement(ctx, deps)
-  const rows = await listInspectableFindings(deps.db, ctx.state.caller.ability, engagement.id)
-  const severities = await loadSeverityLevels(deps.db, deps.clock.today())
-  const isRound = (await listAuditedAgencies(deps.db, engagement.id)).length > 1
-  return engagementFindingsPage({engagement, rows, severities, isRound}, getPageViewerContext(ctx, deps))
 }
 
 type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> &

@@ -1,21 +1,17 @@
 import type {Deps} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict} from '#lib'
 import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
-import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, getPageViewerContext, type Routes, translatorFor} from '#web'
+import {serveList} from '#services/lists'
+import {type Ctx, correctionReason, field, type Routes, translatorFor} from '#web'
 import {loadRecordWarningNotes} from '../../../signer-notes.ts'
-import {listInspectableAuditUnitIds} from '../board/board.store.ts'
 import {listIssuedFindingEditions} from '../edition/edition.store.ts'
 import {buildFindingChangedSinceNote} from '../edition/edition.text.ts'
 import {loadRequestedFinding} from '../finding.routes.ts'
-import {listUnreportedSeriousFindings} from '../finding.store.ts'
 import {findingsPath} from '../finding.ts'
 import {createFindingFormGroup, findingFormOptions, hideReasonUnlessCorrecting} from '../finding-forms.ts'
-import {loadSeverityLevels} from '../severity.ts'
 import {recordUrgentReport} from './urgent.actions.ts'
-import {urgentFindingsPage} from './urgent.page.ts'
+import {urgentFindingList} from './urgent.list.ts'
 import {urgentLetterPath, urgentLetterTemplate} from './urgent.paper.ts'
-import {loadUrgentReportDeadline, urgentFindingsPath} from './urgent.ts'
 
 const urgentReportRoute = `${findingsPath}/:id/urgent-report`
 
@@ -24,11 +20,7 @@ const urgentReportRoute = `${findingsPath}/:id/urgent-report`
  * this before registering the routes of a single finding, whose `:id` would also match the list.
  */
 export function urgentReportRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: urgentFindingsPath,
-    view: 'audit/finding/urgent',
-    page: (ctx) => loadUrgentFindingsPage(ctx, deps),
-  })
+  serveList(router, deps, urgentFindingList)
   router.get(`${urgentReportRoute}/print`, (ctx) => showLetter(ctx, deps))
   createFindingFormGroup(router, deps)('urgent-report', {
     path: urgentReportRoute,
@@ -57,20 +49,6 @@ export function urgentReportRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => recordUrgentReport(tx, deps, id, {...input, version}),
     flash: 'finding.said.told',
   })
-}
-
-const maxUrgentFindings = 200
-
-async function loadUrgentFindingsPage(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if ((await listInspectableAuditUnitIds(deps.db, ability)).length === 0) throw notFound()
-  const today = deps.clock.today()
-  const data = {
-    rows: await listUnreportedSeriousFindings(deps.db, ability, maxUrgentFindings),
-    severities: await loadSeverityLevels(deps.db, today),
-    clock: await loadUrgentReportDeadline(deps, deps.db, today),
-  }
-  return urgentFindingsPage(data, getPageViewerContext(ctx, deps))
 }
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
