@@ -110,7 +110,8 @@ function listMoneyFacts(all: readonly ReportedFinding[], listed: readonly Report
     rows.reduce((total, row) => total + Number(row[name]), 0)
   const money = (label: string, satang: number, isStated = satang > 0) =>
     isStated ? [{label, value: `${formatBaht(satang)} บาท`}] : []
-  const [toReturn, recovered] = [sum(listed, 'toReturn'), sum(listed, 'recovered')]
+  const toReturn = sum(listed, 'toReturn')
+  const recovered = sum(listed, 'recovered')
   const repaid = (label: string) => [
     ...money(label, sum(listed, 'returned') + recovered, toReturn + recovered > 0),
     ...(of.tort ? money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', recovered) : []),
