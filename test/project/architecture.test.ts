@@ -260,6 +260,9 @@ test('modules and services do not render a list view with a pager, filters or an
     'src/modules/audit/analytics/analysis/analysis.routes.ts',
     'src/modules/audit/analytics/analysis/result.routes.ts',
     'src/modules/audit/analytics/ledger/ledger.routes.ts',
+    // An agency's page has several tables, and the ranking of risks is under their heat map.
+    'src/modules/audit/follow-up/auditee/notice.routes.ts',
+    'src/modules/audit/planning/risk/risk-assessment.routes.ts',
     // Exception: this list has no route of its own. It is shown at a complaint case's URL after that case has been
     // destroyed.
     'src/modules/integrity/disposal/destroyed.routes.ts',
