@@ -49,7 +49,7 @@ export async function readAuditorDays(db: Db, today: Day) {
   const slots = await readCountingSlots(db, today)
   const hours = await db.selectFrom('workHours').selectAll().execute()
   const members = await db.selectFrom('engagementMember').selectAll().where('toDay', 'is', null).execute()
-  return (await readCounted(db)).flatMap(({id, fiscalYear}) => {
+  return (await readCounted(db)).flatMap(({id, fiscalYear, fieldworkEndedOn}) => {
     const isOwn = ({engagementId}: {engagementId: string}) => engagementId === id
     const planned = tally(
       slots.filter(isOwn),
@@ -65,7 +65,7 @@ export async function readAuditorDays(db: Db, today: Day) {
     return [...auditors].map((officialId) => {
       const worked = minutes[officialId]
       const actual = worked ? Math.round(worked / 42) / 10 : null
-      return {officialId, fiscalYear, planned: planned[officialId] ?? null, actual}
+      return {officialId, fiscalYear, fieldworkEndedOn, planned: planned[officialId] ?? null, actual}
     })
   })
 }

@@ -1,7 +1,7 @@
 // The view model of the page that copies library procedures into a work programme.
 
 import type {Translate} from '#core'
-import {callout, type FormViewContext, pageHead, withQuery} from '#web'
+import {callout, type FormViewContext, pageHead} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {RemainingWorkPeriod} from './due-days.ts'
@@ -9,31 +9,10 @@ import {isSameProcedure, type ProcedureTexts, programmePath} from './procedure.t
 import type {LibraryFilter} from './procedure-template.ts'
 import {programmeCrumbs} from './programme-loaders.ts'
 
-type LibrarySearchResult = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; subjects: string[]; total: number}
-
-/** Builds the search box, and the links that choose a subject. */
-function buildSearchAndSubjects(
-  action: string,
-  {filter: {text, subject}, subjects}: LibrarySearchResult,
-  t: Translate,
-) {
-  const label = t('programme.library.search')
-  const keep = subject ? [{name: 'subject', value: subject}] : []
-  return {
-    search: {action, q: text ?? '', label, placeholder: label, keep},
-    quickFilters: subjects.map((each) => ({
-      label: each,
-      href: withQuery(action, {q: text, subject: each}),
-      value: null,
-    })),
-    chips: subject ? [{label: subject, href: withQuery(action, {q: text})}] : [],
-    clear: action,
-  }
-}
+type LibrarySearchResult = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; total: number}
 
 /**
- * The maximum number of library procedures offered on the copy page. Users search or filter by subject to find the
- * rest.
+ * The maximum number of library procedures offered on the copy page. Users search to find the rest.
  */
 export const maxLibraryProceduresShown = 100
 
@@ -62,12 +41,13 @@ export function copyProceduresPage(found: CopyPageData, {form, state}: FormViewC
   const {engagement, rows, procedures, total} = found
   const back = programmePath(engagement.id)
   const action = `${back}/library`
+  const hint = t('programme.library.search')
   const free = libraryProcedureOptions(rows, procedures)
   return {
     ...pageHead(t('programme.form.library.title'), ...programmeCrumbs(engagement, t)),
     lead: `${t('programme.form.library.lead', {title: engagement.title})} ${formatDuePeriodNote(found.period, t)}`,
     verb: t('programme.form.library.submit'),
-    ...buildSearchAndSubjects(action, found, t),
+    search: {action, q: found.filter.text ?? '', label: hint, placeholder: hint, keep: []},
     action,
     back,
     more: total > rows.length ? t('programme.library.more', {count: total - rows.length}) : null,

@@ -33,11 +33,7 @@ import {furtherProceduresField, procedureFields} from './procedure.fields.ts'
 import {findEarlierProgramme, loadRemainingWorkPeriod} from './procedure.store.ts'
 import {findAuditDaysExcluding, firstProcedureDefaults, programmePath} from './procedure.ts'
 import {copyProceduresFromLibrary, saveProcedureToLibrary} from './procedure-template.actions.ts'
-import {
-  countProcedureTemplates,
-  listProcedureTemplateSubjects,
-  listProcedureTemplates,
-} from './procedure-template.store.ts'
+import {countProcedureTemplates, listProcedureTemplates} from './procedure-template.store.ts'
 import {readLibraryFilter} from './procedure-template.ts'
 import {buildDueDatesWarning, buildProgrammeApprovalNotice, programmePage} from './programme.page.ts'
 import {
@@ -175,10 +171,9 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     async model({engagement, file}, shown, ctx) {
       const {ability} = ctx.state.caller
       const {filter, rows} = await loadOfferedTemplates(ctx, deps)
-      const subjects = await listProcedureTemplateSubjects(deps.db, ability, false)
       const total = await countProcedureTemplates(deps.db, ability, filter)
       const period = await loadRemainingWorkPeriod(deps.db, engagement, deps.clock.today())
-      const found = {filter, rows, subjects, total, engagement, period, procedures: file.procedures}
+      const found = {filter, rows, total, engagement, period, procedures: file.procedures}
       return copyProceduresPage(found, shown, translatorFor(ctx))
     },
     run: (tx, {engagement}, {ids}) => copyProceduresFromLibrary(tx, engagement.id, ids),
@@ -262,7 +257,7 @@ function listDueDateQuestions(dueOn: string | null, file: EngagementWithDetails[
 async function loadOfferedTemplates(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ProcedureTemplate')) throw forbidden()
-  const filter = {...readLibraryFilter(ctx.query), withdrawn: false}
+  const filter = readLibraryFilter({q: ctx.query.q})
   return {
     filter,
     rows: await listProcedureTemplates(db, ability, filter, {after: null, limit: maxLibraryProceduresShown}),

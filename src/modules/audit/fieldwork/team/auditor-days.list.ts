@@ -1,11 +1,11 @@
 // The list of planned against actual days, with a row for each auditor and engagement.
 import {canSome} from '#core'
-import {defineList, type ListColumn} from '#services/lists'
+import {defineList, type ListColumn, notApplicable} from '#services/lists'
 import {fiscalYearOf, fiscalYearStart} from '#thai'
 import {hasDestroyedEngagements} from '../../disposal/gap.store.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
 import {hoursPath} from '../../planning/schedule/work-hours.ts'
-import {engagementsPath} from '../engagement/engagement.ts'
+import {engagementsPath, hasReachedState, isConsulting} from '../engagement/engagement.ts'
 import {buildSharedEngagementColumns, cancelledEngagements} from '../engagement/engagement-list.columns.ts'
 import {readEngagementYear} from '../engagement/engagement-list.source.ts'
 import {listEngagementFiscalYears} from '../engagement/engagement-list.store.ts'
@@ -13,8 +13,11 @@ import {buildEngagementYearLinks} from '../engagement/work-tabs.ts'
 import {type AuditorDays, listAuditorDays} from './auditor-days.store.ts'
 import {auditorDaysPath} from './team.ts'
 
-const differenceOf = ({plannedDays, actualDays}: AuditorDays) =>
-  plannedDays === null || actualDays === null ? null : Math.round((actualDays - plannedDays) * 10) / 10
+/** Days that are still to be worked would look like days saved, so there is no difference before fieldwork has ended. */
+function differenceOf({plannedDays, actualDays, ...engagement}: AuditorDays) {
+  if (!hasReachedState(engagement, isConsulting(engagement) ? 'final-report' : 'draft-report')) return notApplicable
+  return plannedDays === null || actualDays === null ? null : Math.round((actualDays - plannedDays) * 10) / 10
+}
 
 export const auditorDaysList = defineList<AuditorDays>({
   path: auditorDaysPath,

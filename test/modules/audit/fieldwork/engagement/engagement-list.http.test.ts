@@ -49,8 +49,8 @@ test('the table of days by auditor adds up planned and actual days, and leaves u
   const client = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
   const today = deps.clock.today()
   const rows = (await readAuditorDays(deps.db, today)).filter((row) => row.fiscalYear === fiscalYear(today))
-  const differenceOf = ({planned, actual}: (typeof rows)[number]) =>
-    planned === null || actual === null ? null : actual - planned
+  const differenceOf = ({planned, actual, fieldworkEndedOn}: (typeof rows)[number]) =>
+    !fieldworkEndedOn || planned === null || actual === null ? null : actual - planned
   const {lines}: {lines: Line[]} = (await client.getJson('/audit/auditor-days?countBy=auditor')).json().summary
   for (const [index, amountOf] of [
     (row: (typeof rows)[number]) => row.planned,
