@@ -35,6 +35,7 @@ export {
 } from './list-column.ts'
 export {buildListExportEvent} from './list-export.store.ts'
 export {buildListRequest, openListView, readPages} from './list-view.ts'
+export {pageByOffset} from './offset-pages.ts'
 export {hasRefusedFilters, refuseFiltersOnPage} from './refused-filters.ts'
 export {readyReportPath, reportsPath, savedViewPath, savedViews, saveViewPath} from './saved-view.ts'
 export {exportSheetFile, sendSpreadsheetExport} from './send-sheet.ts'
