@@ -84,16 +84,16 @@ test('the export of resolutions applies the current search, and returns 404 to u
 test('when positions are counted by level, government employees’ positions are grouped under “no level” instead of “not recorded”', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const head = await signedInClient(deps, await serve(t, deps), 'hr-head')
-  const {counts} = (await head.getJson('/personnel/positions?is.kind=พนักงานราชการ&countBy=level')).json()
-  t.like(counts.lines, {length: 1, 0: {label: 'ตำแหน่งพนักงานหรือลูกจ้าง (ไม่มีระดับแบบข้าราชการ)'}})
+  const {summary} = (await head.getJson('/personnel/positions?is.kind=พนักงานราชการ&countBy=level')).json()
+  t.like(summary.lines, {length: 1, 0: {label: 'ตำแหน่งพนักงานหรือลูกจ้าง (ไม่มีระดับแบบข้าราชการ)'}})
 })
 
 test('leave totals by agency state how many officials have incomplete figures', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const head = await signedInClient(deps, await serve(t, deps), 'hr-head')
-  const {sumHeadings, total} = (await head.getJson('/personnel/leave/officials?countBy=agency')).json().counts
-  t.is(sumHeadings.at(-1), 'บันทึกยังไม่ครบ (คน)')
-  const unrecorded = Number(total.sums.at(-1))
+  const {headings, total} = (await head.getJson('/personnel/leave/officials?countBy=agency')).json().summary
+  t.true(headings.at(-1).includes('บันทึกยังไม่ครบ (คน)'))
+  const unrecorded = total.cells.at(-1).value
   t.true(unrecorded > 0 && unrecorded <= total.count, `${unrecorded} of ${total.count}`)
 })
 

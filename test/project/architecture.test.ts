@@ -266,6 +266,10 @@ test('modules and services do not render a list view with a pager, filters or an
     // Exception: this list has no route of its own. It is shown at a complaint case's URL after that case has been
     // destroyed.
     'src/modules/integrity/disposal/destroyed.routes.ts',
+    // The previews of two imports page their rows among other content, and the establishment table has subtotals.
+    'src/modules/personnel/order/annex/annex.routes.ts',
+    'src/modules/personnel/position/establishment.routes.ts',
+    'src/modules/personnel/position/position-import.routes.ts',
     // The search URL also returns suggestions, which are not a page.
     'src/services/search/search.routes.ts',
   ])

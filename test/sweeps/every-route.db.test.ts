@@ -120,7 +120,7 @@ test.serial('every page opens in a province that has only units, officials and a
   for (const [address, may] of pages) {
     // The auditee contact can read other people's leave only while acting for the unit head, and this province has no
     // acting order.
-    const onlyActing = address.startsWith('GET /personnel/leave/officials') && 'unit-contact'
+    const onlyActing = /^GET \/personnel\/leave\/(officials|records)/.test(address) && 'unit-contact'
     const allowed = house.readers.filter((each) => isAccountAllowed(may, each.who) && each.who !== onlyActing)
     // One role is enough on the embedded database, where `crawl.db.test.ts` already tries every role.
     for (const reader of onServer ? allowed : allowed.slice(0, 1))

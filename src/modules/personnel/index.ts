@@ -115,7 +115,7 @@ export {removeScheduledLeave, saveScheduledLeave} from './leave/scheduled-leave.
 export type {LeaveTable} from './leave/tables.ts'
 export {loadPaidShareLookup} from './leave/unpaid.store.ts'
 export {describeDifference} from './liaison/difference.page.ts'
-export {agencyColumn, unitColumn} from './list-columns.ts'
+export {agencyColumn, nameColumn, unitColumn} from './list-columns.ts'
 export {listOfficeHoldersFromRegister} from './office-holders.store.ts'
 export {checkSalaryPlausibility} from './official/implausible-salary.ts'
 export {exportOfficials} from './official/list/list.export.ts'
@@ -156,6 +156,7 @@ export {
   type ServicePeriod,
   type Tenure,
 } from './official/tenure/index.ts'
+export {unitOnDaySql} from './official/unit-on-day.store.ts'
 export type {DisciplinaryOrderInput, DisciplinePlan} from './order/discipline/index.ts'
 export {
   correctDisciplinaryOrderSigner,

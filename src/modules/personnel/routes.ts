@@ -1,3 +1,4 @@
+import {serveList} from '#services/lists'
 import type {PageRouteRegistrar} from '#web'
 import {certificateRoutes} from './certificate/certificate.routes.ts'
 import {contractRoutes} from './contract/contract.routes.ts'
@@ -14,8 +15,8 @@ import {orderCorrectionRoutes} from './order/correction/correction.routes.ts'
 import {orderDraftRoutes} from './order/draft/draft.routes.ts'
 import {orderLineFactRoutes} from './order/facts/facts.routes.ts'
 import {orderLineRoutes} from './order/line/line.routes.ts'
-import {orderListRoutes} from './order/list/list.routes.ts'
 import {newcomerRoutes} from './order/newcomer/newcomer.routes.ts'
+import {orderList} from './order/order.list.ts'
 import {orderRoutes} from './order/order.routes.ts'
 import {fileOwnerRoutes} from './owner/owner.routes.ts'
 import {establishmentRoutes} from './position/establishment.routes.ts'
@@ -57,7 +58,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   officialFileRoutes(router, deps)
   personnelRecordRoutes(router, deps)
   unitRoutes(router, deps)
-  orderListRoutes(router, deps)
+  serveList(router, deps, orderList)
   newcomerRoutes(router, deps)
   orderLineRoutes(router, deps)
   annexRoutes(router, deps)

@@ -81,7 +81,7 @@ test('an official who moves back in keeps the same file, unbroken service and ca
   t.false(await hasBreak())
   const totals = `/personnel/leave/totals/2026-04-01/officials/${official.id}`
   t.is((await send(totals, {vacationLeft: '7'})).status, 303)
-  t.like((await page('/personnel/leave/officials')).items, [{figures: {carried: 7}}])
+  t.like((await page('/personnel/leave/officials')).items, [{carried: 7}])
   const self = await as({officialId: official.id})
   const ask = (kind: string, day: string) => self.post('/personnel/leave/new', {kind, from: day, to: day, reason: 'ไข้'})
   t.is((await ask('vacation', '26/1/2570')).status, 303)

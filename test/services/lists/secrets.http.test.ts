@@ -59,8 +59,21 @@ test('sorted lists and counts include a secret order for the governor, but not f
     ['deputy-governor', 1],
   ] as const) {
     const client = nobody.as((await createTestPerson(deps, {roles: [role], unitId})).cookie)
-    const {totals, text} = await readArrangements(client, '/personnel/orders')
-    t.deepEqual([totals, text.includes('เรื่องที่ปกปิด')], [[total], role === 'governor'], role)
+    const totals = new Set<number>()
+    let text = ''
+    for (const query of [
+      'sort=subject',
+      'sort=-people',
+      'countBy=kind',
+      'countBy=issuer,effectiveOn',
+      'panel=filters',
+    ]) {
+      const answer = await client.getJson(`/personnel/orders?${query}`)
+      const page = answer.json()
+      totals.add(page.summary?.total.count ?? page.items.length)
+      text += answer.text + (await downloadWorkbookAsCsv(client, page.export.href)).text
+    }
+    t.deepEqual([[...totals], text.includes('เรื่องที่ปกปิด')], [[total], role === 'governor'], role)
   }
 })
 

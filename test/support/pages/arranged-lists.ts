@@ -17,9 +17,6 @@ export const sortableListCases: ArrangedList[] = [
     // The test groups a list by each of its columns in turn, and the staff list has many. Filter it to one staff
     // category to limit the work.
     `/personnel/officials?${new URLSearchParams({status: 'in-service', kind: 'พนักงานราชการ'})}`,
-    '/personnel/positions',
-    '/personnel/orders',
-    '/personnel/leave/officials',
     '/personnel/officials/retirements',
     '/personnel/officials/contracts',
     '/personnel/officials/probations',
@@ -32,7 +29,7 @@ export const sortableListCases: ArrangedList[] = [
   ),
   ...main('secretary', '/meetings', '/resolutions', '/resolutions/tasks'),
   ...main('centre-head', '/damrongtham/matters'),
-  ...further('hr-head', '/personnel/liaison/letters', '/compliance/rule-changes', '/settings/words'),
+  ...further('hr-head', '/compliance/rule-changes', '/settings/words'),
   ...further(
     'chief-auditor',
     '/recorded-later',

@@ -15,6 +15,7 @@ const parentTables: Record<string, string> = {
   '/committees': 'committee',
   '/duties/years': 'duty',
   '/meetings': 'meeting',
+  '/personnel/leave/totals': 'officialLeaveTotal.halfYearFrom',
   '/personnel/officials': 'official',
 }
 

@@ -27,6 +27,7 @@ const listOwnAgency = [
   'GET /compliance/years/:year/removed',
   'GET /compliance/years/:year/statement/print',
   'GET /personnel/leave/totals/:half',
+  'GET /personnel/leave/totals/:half/export.xlsx',
   'GET /personnel/leave/totals/:half/import',
   'GET /personnel/leave/totals/:half/import/example.xlsx',
   'GET /personnel/leave/totals/:half/statement',

@@ -92,7 +92,11 @@ export const periodReports: Record<string, PeriodReport> = {
     queries: async (db) => [...(await provinceAndTreasury(db)), `year=${closedYear}&countBy=agency`],
   },
   '/personnel/leave/officials/export.xlsx': {...hr, queries: provinceAndTreasury},
-  '/personnel/leave/totals/:half': {...hr, ids: () => ['2026-04-01', '2026-10-01'], queries: provinceAndTreasury},
+  ...all(
+    {...hr, ids: () => ['2026-04-01', '2026-10-01'], queries: provinceAndTreasury},
+    '/personnel/leave/totals/:half',
+    '/personnel/leave/totals/:half/export.xlsx',
+  ),
 
   '/personnel/salary-rounds': hr,
   '/personnel/salary-rounds/:id/letters/print': {
@@ -330,6 +334,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /damrongtham/((matters|outside)(/export.xlsx)?|permissions/manuals) /duties/ethics/breaches(/export.xlsx)?
     /duties/privacy/(activities|activities/print|breaches|disposals|holds|requests|retention)
     /integrity/((cases|complaints)(/export.xlsx)?|gift-policies|interests) /personnel/(certificates|salary-rounds/tables)
+    /(personnel/(leave/records|salary-rounds/results)|duties/(development/(training|courses)|decorations/awarded))(/export.xlsx)?
     /personnel/liaison/(comparisons|letters(/export.xlsx)?) /recorded-later(/comparisons|/mine)?(/export.xlsx)?
     /audit/procedures/export.xlsx /duties/years/:id/disclosures/export.xlsx
     /registers /role-orders(/export.xlsx)? /trail`),

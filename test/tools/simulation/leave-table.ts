@@ -7,11 +7,11 @@ type Figures = Record<string, number | null>
  * several offices is added up.
  */
 export async function readYearlyLeave(office: SimulatedOffice, query: string) {
-  const rows = await office.items<{id: string; figures: Figures}>('hr', `/personnel/leave/officials?${query}`)
+  const rows = await office.items<{id: string} & Figures>('hr', `/personnel/leave/officials?${query}`)
   return (officialId: string | null): Figures => {
     const [first, ...later] = rows.filter(({id}) => id === officialId)
-    const total = {...first?.figures}
-    for (const {figures} of later)
+    const total: Figures = {...first}
+    for (const figures of later)
       for (const kind of ['vacation', 'sick', 'personal']) total[kind] = (total[kind] ?? 0) + (figures[kind] ?? 0)
     return total
   }

@@ -1,6 +1,6 @@
 import {type Ability, type Caller, can, type Reader, type Translate, translator} from '#core'
 import {fullName, type Lang} from '#thai'
-import {type Panel, pageHead, withQuery} from '#web'
+import type {Panel} from '#web'
 import type {AsOfAndKnownDates} from '../entry/entry.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -8,12 +8,11 @@ import {canRequestCertificate} from './certificate.actions.ts'
 import {formatCertificateNumber} from './certificate.paper.ts'
 import {type CertificateRow, listOfficialCertificates} from './certificate.store.ts'
 import {certificatePrintPath, certificatesPath} from './certificate.ts'
-import type {CertificateState} from './tables.ts'
 
 const tones = {waiting: 'attention', issued: 'good', refused: 'neutral', revoked: 'neutral'} as const
 
 /** Builds a certificate's list row, which links to the printed certificate or to the form that issues it. */
-function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
+export function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
   const mayIssue = can(ability, 'issue', 'Certificate', {id: row.officialId, unitId: row.unitId})
   const issues = row.state === 'waiting' && mayIssue
   return {
@@ -29,26 +28,6 @@ function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
     withdrawal:
       mayIssue && ['issued', 'refused'].includes(row.state) ? `${certificatesPath}/${row.id}/withdrawal` : null,
     href: row.issuedOn ? certificatePrintPath(row.id) : issues ? `${certificatesPath}/${row.id}/issue` : null,
-  }
-}
-
-type List = {rows: CertificateRow[]; later: boolean; state: CertificateState}
-
-/** `GET /personnel/certificates`: the certificates that HR has to issue, and those already answered. */
-export function certificatesPage({rows, later, state}: List, ability: Ability, t: Translate) {
-  const at = (of: CertificateState) => (of === 'waiting' ? certificatesPath : `${certificatesPath}?state=${of}`)
-  return {
-    ...pageHead(t('certificate.many')),
-    lead: t('certificate.lead'),
-    tabs: (Object.keys(tones) as CertificateState[]).map((each) => ({
-      label: t(`certificate.state.${each}`),
-      href: at(each),
-      current: each === state,
-    })),
-    items: rows.map((row) => certificateItem(row, ability, t)),
-    next: later ? withQuery(certificatesPath, {state, before: rows.at(-1)?.id}) : null,
-    total: null,
-    empty: {why: t(`certificate.none.${state}`), todo: null, action: null},
   }
 }
 

@@ -1,5 +1,5 @@
-import {can, canSome, type Deps} from '#core'
-import {forbidden, idPattern, type Message, notFound, orNotFound} from '#lib'
+import {can, type Deps} from '#core'
+import {forbidden, type Message, notFound, orNotFound} from '#lib'
 import {
   buildDraftLinksNotice,
   findLastEditionNumber,
@@ -8,7 +8,7 @@ import {
   signedDocumentPart,
   signerNote,
 } from '#services/documents'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {buildNumberGapWarnings, certificateRegisterCode} from '#services/registers'
 import {type Day, fullName} from '#thai'
 import {
@@ -21,8 +21,6 @@ import {
   translatorFor,
   wasRedirectedAfterChange,
 } from '#web'
-import {choiceFilter, readFilters} from '#web/fields'
-import {officialListPageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -38,14 +36,14 @@ import {
   validateCertificateAnswer,
   withdrawCertificate,
 } from './certificate.actions.ts'
-import {certificatesPage} from './certificate.page.ts'
+import {certificateList} from './certificate.list.ts'
 import {
   buildCertificateContent,
   certificateDocument,
   certificateTemplate,
   loadCertificateSigning,
 } from './certificate.paper.ts'
-import {type CertificateRow, findVisibleCertificate, listCertificatesByState} from './certificate.store.ts'
+import {type CertificateRow, findVisibleCertificate} from './certificate.store.ts'
 import {certificatePrintPath, certificatesPath} from './certificate.ts'
 
 const officialCertificatesPattern = '/personnel/officials/:id/certificates'
@@ -79,11 +77,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     flash: (_, {isOwn}) => (isOwn ? 'certificate.said.asked' : null),
     created: true,
   })
-  listRoutes(router, deps, {
-    path: certificatesPath,
-    view: 'personnel/certificate/index',
-    page: (ctx) => loadCertificates(ctx, deps),
-  })
+  serveList(router, deps, certificateList)
   form('issue', {
     path: `${certificateRoutePattern}/issue`,
     load: (ctx: Ctx) => loadCertificateToIssue(ctx, deps),
@@ -162,19 +156,6 @@ async function loadRequestedOfficial(ctx: Ctx, deps: Deps) {
   const row = orNotFound(await findVisibleOfficial(deps.db, ability, idParam(ctx)))
   if (!canRequestCertificate(ability, row)) throw forbidden()
   return {row, isOwn: row.id === ctx.state.caller.actor.officialId}
-}
-
-const states = ['waiting', 'issued', 'refused', 'revoked'] as const
-
-async function loadCertificates(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'issue', 'Certificate')) throw notFound()
-  const {before = '', ...query} = parseQueryParams(ctx)
-  const {state = 'waiting'} = readFilters(query, {state: choiceFilter(states)})
-  const place = idPattern.test(before) ? before : null
-  const rows = await listCertificatesByState(deps.db, ability, {state, before: place, most: officialListPageSize + 1})
-  const list = {rows: rows.slice(0, officialListPageSize), later: rows.length > officialListPageSize, state}
-  return certificatesPage(list, ability, translatorFor(ctx))
 }
 
 async function loadRequestedCertificate(ctx: Ctx, deps: Deps): Promise<CertificateRow> {

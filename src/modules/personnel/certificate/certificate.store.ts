@@ -38,16 +38,16 @@ const latestOfOfficial = cachedQuery((db: Reader, {officialId}: {officialId: str
 export const listOfficialCertificates = (db: Reader, officialId: string) => latestOfOfficial(db, {officialId})
 
 /**
- * Lists the visible certificates with a given status, newest first. `before` is the ID of the last certificate on the
+ * Lists the visible certificates with a status, or with any if it is null, newest first. `before` is the ID of the last certificate on the
  * previous page.
  */
 export const listCertificatesByState = (
   db: Reader,
   ability: Ability,
-  {state, before, most}: {state: CertificateState; before: string | null; most: number},
+  {state, before, most}: {state: CertificateState | null; before: string | null; most: number},
 ): Promise<CertificateRow[]> =>
   visibleCertificates(db, ability)
-    .where('state', '=', state)
+    .$if(state !== null, (query) => query.where('state', '=', state ?? 'waiting'))
     .$if(before !== null, (query) => query.where('certificate.id', '<', before ?? ''))
     .orderBy('certificate.id', 'desc')
     .limit(sql.lit(most))

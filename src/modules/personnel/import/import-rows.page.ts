@@ -222,7 +222,7 @@ function filtersOf(row: ImportTable, {view, column}: RowFilter, t: Translate) {
     action: importPath(row.id),
     count: column === '' ? 0 : 1,
     keep: [{name: 'view', value: view}],
-    fields: form.list,
+    groups: [form.list],
   }
 }
 

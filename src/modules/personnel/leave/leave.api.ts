@@ -9,7 +9,7 @@ import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {loadUnitChoices} from '../unit/unit-choices.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {calculateVacationEntitlement, limitedLeaveKinds, listLeaveBalances} from './balance.ts'
-import {countLeaveCalendarDays, countLeaveDaysIfKnown, withLeaveInterruptions} from './days.ts'
+import {countLeaveCalendarDays, countLeaveDaysIfKnown} from './days.ts'
 import {loadLeaveLaw} from './law.ts'
 import {toLeaveSpan, validateLeaveDates} from './leave.fields.ts'
 import {
@@ -18,7 +18,6 @@ import {
   requireOfficialLeaveProfile,
   requireVisibleLeave,
 } from './leave.read.ts'
-import {listActiveLeave} from './leave.store.ts'
 import {
   leaveDayCalculatorPath,
   leaveKinds,
@@ -29,7 +28,7 @@ import {
   officialLeavePath,
   reasonsForServiceBreak,
 } from './leave.ts'
-import {type ListedLeave, listChangedLeaveIds, listLeave, listLeaveByIds} from './list.store.ts'
+import {type ListedLeave, listChangedLeaveIds, listLeave, listLeaveByIds, loadLeaveDayCounter} from './list.store.ts'
 
 const {text, date} = output
 
@@ -66,19 +65,14 @@ const leaveItem = z
 
 /** Loads what the items of this leave need, and returns the function that converts each of them. */
 async function loadLeavePresenter(db: Reader, rows: readonly ListedLeave[]) {
-  const calendar = await holidayCalendar(db)
-  const vacations = rows.filter((row) => row.kind === 'vacation')
-  const days = vacations.flatMap(({fromDay, toDay}) => [fromDay, toDay]).sort()
-  const officialIds = [...new Set(vacations.map(({officialId}) => officialId))]
-  const active = await listActiveLeave(db, officialIds, {from: days[0] ?? '', to: days.at(-1) ?? ''})
-  const byOfficial = Map.groupBy(active, ({officialId}) => officialId)
+  const countDays = await loadLeaveDayCounter(db, rows)
   return (row: ListedLeave): z.output<typeof leaveItem> => {
     const {id, version, officialId, unitId, kind, state, askedOn, decidedOn, cancelFrom} = row
     return {
       ...{id, href: leavePath(id), version, officialId, unitId, kind, state, from: row.fromDay, to: row.toDay},
       startsAtNoon: row.startsAtNoon === 1,
       endsAtNoon: row.endsAtNoon === 1,
-      daysCounted: countLeaveDaysIfKnown(withLeaveInterruptions(row, byOfficial.get(officialId) ?? []), calendar),
+      daysCounted: countDays(row),
       daysInARow: countLeaveCalendarDays(row),
       ...{askedOn, decidedOn, cancelFrom, cancelFromNoon: row.cancelFromNoon === 1},
     }

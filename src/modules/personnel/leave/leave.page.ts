@@ -33,7 +33,7 @@ import {canCancelOwnLeave, canDecideLeave, hasLeavePermission, isLeaveAwaitingDe
 
 const tones = {waiting: 'attention', approved: 'good', refused: 'neutral', cancelled: 'neutral'} as const
 
-export const leaveStatusBadge = ({state, cancelFrom}: LeaveRow, t: Translate) =>
+export const leaveStatusBadge = ({state, cancelFrom}: Pick<LeaveRow, 'state' | 'cancelFrom'>, t: Translate) =>
   cancelFrom
     ? {label: t('leave.cancelling'), tone: 'attention'}
     : {label: t(`leave.state.${state}`), tone: tones[state]}

@@ -1,13 +1,18 @@
-// Reads the list of leave for programs, and finds the leave whose row in it may have changed.
+// Reads the list of leave, and finds the leave whose row in it may have changed.
 import {sql} from 'kysely'
-import {type Ability, can, preventIndexUse, type Reader, readInBatches, visible} from '#core'
+import {type Ability, can, inBatches, preventIndexUse, type Reader, readInBatches, visible} from '#core'
 import {pluckIds} from '#lib'
 import {listChangedRecords} from '#services/api'
-import {bangkokDay, buddhistEraYearOffset, type Day, isDay} from '#thai'
+import {holidayCalendar} from '#services/settings'
+import {bangkokDay, buddhistEraYearOffset, buildNormalisedSearchText, type Day, isDay} from '#thai'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
+import {matchesCurrentOfficialText} from '../official/search/index.ts'
+import {unitOnDaySql} from '../official/unit-on-day.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {leaveSpansOverlap} from './days.ts'
+import {countLeaveDaysIfKnown, type LeaveDateRange, leaveSpansOverlap, withLeaveInterruptions} from './days.ts'
+import {listActiveLeave} from './leave.store.ts'
 import type {LeaveKind, LeaveState} from './leave.ts'
+import type {LeaveTable} from './tables.ts'
 
 export type LeaveFilter = {
   official?: string | undefined
@@ -16,7 +21,13 @@ export type LeaveFilter = {
   state?: LeaveState | undefined
   from?: Day | undefined
   to?: Day | undefined
+  beginsIn?: LeaveDateRange | undefined
+  /** The units in which the official served on the first day. `unitIds` are today's. */
+  takenInUnitIds?: string[] | undefined
+  name?: string | undefined
 }
+
+const takenInUnit = unitOnDaySql(sql.ref('officialLeave.fromDay'))
 
 const spanColumns = ['officialLeave.id', 'officialId', 'fromDay', 'toDay', 'startsAtNoon', 'endsAtNoon'] as const
 
@@ -24,7 +35,11 @@ const spanColumns = ['officialLeave.id', 'officialId', 'fromDay', 'toDay', 'star
  * Selects the readable leave that passes a filter. Only `official` may use an index. With any other, the database would
  * sort all matching rows for each page, instead of reading on from the last id.
  */
-const selectLeave = (db: Reader, ability: Ability, {official, unitIds, kind, state, from, to}: LeaveFilter) =>
+const selectLeave = (
+  db: Reader,
+  ability: Ability,
+  {official, unitIds, kind, state, from, to, beginsIn, takenInUnitIds, name}: LeaveFilter,
+) =>
   db
     .selectFrom('officialLeave')
     .innerJoin('official', 'official.id', 'officialLeave.officialId')
@@ -40,19 +55,50 @@ const selectLeave = (db: Reader, ability: Ability, {official, unitIds, kind, sta
           ...(state ? [where('state', '=', state)] : []),
           ...(from ? [where('toDay', '>=', from)] : []),
           ...(to ? [where('fromDay', '<=', to)] : []),
+          ...(beginsIn ? [where.between('fromDay', beginsIn.from, beginsIn.to)] : []),
+          ...(takenInUnitIds ? [where(takenInUnit, 'in', ['', ...takenInUnitIds])] : []),
+          ...(name ? [matchesCurrentOfficialText(buildNormalisedSearchText(name))] : []),
         ]),
       ),
     )
 
 export type ListedLeave = Awaited<ReturnType<typeof listLeave>>[number]
 
-/** Lists leave, the latest recorded first. `after` is the id of the last row of the page before. */
-export const listLeave = (db: Reader, ability: Ability, filter: LeaveFilter, after?: string, limit?: number) =>
+const selectLeavePage = (db: Reader, ability: Ability, filter: LeaveFilter, after?: string, limit?: number) =>
   selectLeave(db, ability, filter)
     .$if(after !== undefined, (all) => all.where('officialLeave.id', '<', after ?? ''))
     .orderBy('officialLeave.id', 'desc')
     .$if(limit !== undefined, (all) => all.limit(sql.lit(limit ?? 0)))
+
+/** Lists leave, the latest recorded first. `after` is the id of the last row of the page before. */
+export const listLeave = (db: Reader, ability: Ability, filter: LeaveFilter, after?: string, limit?: number) =>
+  selectLeavePage(db, ability, filter, after, limit).execute()
+
+/** Lists leave as `listLeave` does, with the official's name and the unit of the first day. */
+export const listLeaveWithPeople = (
+  db: Reader,
+  ability: Ability,
+  filter: LeaveFilter,
+  after?: string,
+  limit?: number,
+) =>
+  selectLeavePage(db, ability, filter, after, limit)
+    .select(['title', 'firstName', 'surname', 'personnelType', takenInUnit.as('takenInUnitId')])
     .execute()
+
+/** Loads the holidays and the leave that interrupts these rows, and returns the function that counts the days of each. */
+export async function loadLeaveDayCounter(db: Reader, rows: readonly ListedLeave[]) {
+  const calendar = await holidayCalendar(db)
+  const vacations = rows.filter((row) => row.kind === 'vacation')
+  const days = vacations.flatMap(({fromDay, toDay}) => [fromDay, toDay]).sort()
+  const period = {from: days[0] ?? '', to: days.at(-1) ?? ''}
+  const byOfficial = new Map<string, LeaveTable[]>()
+  await inBatches([...new Set(vacations.map(({officialId}) => officialId))], async (ids) => {
+    for (const row of await listActiveLeave(db, ids, period)) byOfficial.getOrInsert(row.officialId, []).push(row)
+  })
+  return (row: ListedLeave) =>
+    countLeaveDaysIfKnown(withLeaveInterruptions(row, byOfficial.get(row.officialId) ?? []), calendar)
+}
 
 export const listLeaveByIds = (db: Reader, ability: Ability, filter: LeaveFilter, ids: string[]) =>
   readInBatches(ids, (batch) =>

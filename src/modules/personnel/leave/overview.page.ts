@@ -15,6 +15,7 @@ import {
   findFiscalHalfYear,
   getFiscalYearDateRange,
   leavePath,
+  leaveRecordsPath,
   leavesPath,
   leaveTotalsPath,
   leaveYearPath,
@@ -34,9 +35,10 @@ export const canSeeOthersLeave = (ability: Ability) =>
  * Builds the tabs of the leave pages. The totals tab keeps linking to the previous half-year for two months after it
  * ends, because agencies submit their totals around then.
  */
-export const leaveTabs = (current: 'today' | 'year' | 'totals', today: Day, t: Translate) =>
+export const leaveTabs = (current: 'today' | 'records' | 'year' | 'totals', today: Day, t: Translate) =>
   Object.entries({
     today: leavesPath,
+    records: leaveRecordsPath,
     year: leaveYearPath,
     totals: leaveTotalsPath(findFiscalHalfYear(addMonths(today, -2)).from),
   }).map(([name, href]) => ({label: t(`leave.tab.${name}`), href, current: name === current}))

@@ -100,18 +100,18 @@ export const findHalfYearPosting = (person: OfficialLeaveProfile, half: LeaveDat
   findLeavePostingOnDate(person, getHalfYearPostingDate(half))
 
 /** Lists a year's halves, or only those whose totals were due from the office in which the days `within` were served. */
-const listReportedHalves = (year: number, within?: LeaveDateRange) =>
+export const listReportedHalves = (year: number, within?: LeaveDateRange) =>
   listFiscalHalfYears(year).filter((half) => {
     const day = getHalfYearPostingDate(half)
     return !within || (within.from <= day && day <= within.to)
   })
 
-const isComplete = (person: OfficialLeaveProfile, half: LeaveDateRange) =>
+export const isHalfYearComplete = (person: OfficialLeaveProfile, half: LeaveDateRange) =>
   !servedElsewhereDuring(person, half) && (findHalfYearPosting(person, half)?.complete.includes(half.from) ?? false)
 
 export const isLeaveYearFullyRecorded = (person: OfficialLeaveProfile, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
-  listFiscalHalfYears(year).every((half) => half.to < person.enteredOn || isComplete(person, half))
+  listFiscalHalfYears(year).every((half) => half.to < person.enteredOn || isHalfYearComplete(person, half))
 
 export const findHalfYearTotal = ({totals}: OfficialLeaveProfile, {from}: LeaveDateRange) =>
   totals.find(({halfYearFrom}) => halfYearFrom === from)
@@ -119,7 +119,7 @@ export const findHalfYearTotal = ({totals}: OfficialLeaveProfile, {from}: LeaveD
 export function calculatePersonHalfYearLeave(person: OfficialLeaveProfile, half: LeaveDateRange, calendar: Calendar) {
   const leaves = person.leaves.filter(({state}) => state === 'approved')
   return calculateHalfYearLeave(
-    {leaves, total: findHalfYearTotal(person, half), isComplete: isComplete(person, half)},
+    {leaves, total: findHalfYearTotal(person, half), isComplete: isHalfYearComplete(person, half)},
     calendar,
     half,
   )
@@ -137,7 +137,7 @@ export const isVacationFullyRecorded = (person: OfficialLeaveProfile, year: numb
     if (half.to < person.enteredOn || (total && total.vacationHalves !== null)) return true
     const hasFigures =
       total && (total.leaveHalves || total.leaveTimes || total.lateTimes || total.unexcusedHalves || total.daysAway)
-    return !hasFigures && isComplete(person, half)
+    return !hasFigures && isHalfYearComplete(person, half)
   })
 
 export const countVacationDaysOnlyInAgencyTotal = (

@@ -1,8 +1,7 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound, readJson} from '#lib'
 import {buildImportFormOptions, buildImportPanel, findUploadedTable, tableUploadField} from '#services/imports'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
-import {bangkokDay} from '#thai'
+import {serveList} from '#services/lists'
 import {
   buildCheckboxListPage,
   bulkSelectionFields,
@@ -27,7 +26,8 @@ import {buildFieldError, choiceFilter, readFilters, requiredChoice} from '#web/f
 import {hideUnusedConfirmationCheckbox, unusualValueConfirmationFields} from '../official/unusual.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {comparisonWithdrawal, removeComparison} from './comparison.actions.ts'
-import {countDifferences, countOpenDifferences, selectDifferences} from './comparison.store.ts'
+import {comparisonList} from './comparison.list.ts'
+import {countDifferences, selectDifferences} from './comparison.store.ts'
 import {comparedFields, maxComparedRows} from './comparison.ts'
 import {decideDifferences} from './difference.actions.ts'
 import {buildComparisonDifferenceRow, formatNameAndDateByline} from './difference.page.ts'
@@ -37,7 +37,6 @@ import {
   comparisonsPath,
   externalPersonnelSystems,
   liaisonCrumb,
-  liaisonSectionHeader,
   staffComparisonScopes,
 } from './liaison.ts'
 
@@ -63,7 +62,7 @@ const decisionFields = {
 export function comparisonRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'comparison', back: () => comparisonsPath})
   const readable = createRecordByIdLoader(deps, comparisons, 'read')
-  listRoutes(router, deps, comparisonList(deps))
+  serveList(router, deps, comparisonList)
   form('send', {
     path: `${comparisonsPath}/new`,
     load: requireComparePermission,
@@ -126,35 +125,6 @@ function requireComparePermission(ctx: Ctx): Ctx {
   if (!mayCompare(ctx.state.caller.ability)) throw notFound()
   return ctx
 }
-
-const comparisonList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: comparisonsPath,
-    messages: 'comparison',
-    lead: 'comparison.listLead',
-    todo: 'comparison.addLead',
-    allows: mayCompare,
-    async items({ability, t}) {
-      const rows = await comparisons.all(deps.db, ability).orderBy('id', 'desc').limit(200).execute()
-      const open = await countOpenDifferences(deps.db, ability)
-      return rows.map(({id, fileName, system, people, recordedAt, recordedByName}) => ({
-        ...{
-          href: comparisonPath(id),
-          name: fileName,
-          under: formatNameAndDateByline(recordedByName, bangkokDay(recordedAt), t),
-        },
-        ...{system, people, open: open.get(id) ?? 0},
-      }))
-    },
-    head: 'comparison.field.fileName',
-    columns: [
-      {label: 'comparison.field.system', of: ({system}) => system},
-      {label: 'comparison.field.people', of: ({people}) => people.toLocaleString('en'), as: 'number'},
-      {label: 'comparison.state.open', of: ({open}) => open.toLocaleString('en'), as: 'number'},
-    ],
-    add: {path: `${comparisonsPath}/new`, label: 'comparison.add', allows: mayCompare},
-    place: ({ability, t}) => liaisonSectionHeader(ability, comparisonsPath, t),
-  })
 
 const states = ['open', 'corrected', 'toKey', 'keyed', 'unread'] as const
 const differenceTypes = [...comparedFields, 'onlyHere', 'onlyThere']

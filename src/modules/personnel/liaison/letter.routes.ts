@@ -2,10 +2,9 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
-import {type Day, formatDay} from '#thai'
+import {serveList} from '#services/lists'
+import {formatDay} from '#thai'
 import {type Ctx, fact, formGroup, type Routes, show, translatorFor, withdrawalForm} from '#web'
-import {formatNameAndDateByline} from './difference.page.ts'
 import {
   answerCommissionLetter,
   commissionAnswerFields,
@@ -15,13 +14,8 @@ import {
   validateCommissionLetter,
 } from './letter.actions.ts'
 import {commissionLetterDateOrder, type LetterDates} from './letter.invariants.ts'
-import {
-  commissionLetterPath,
-  commissionLetters,
-  commissionLettersPath,
-  liaisonCrumb,
-  liaisonSectionHeader,
-} from './liaison.ts'
+import {commissionLetterBadge, commissionLetterList} from './letter.list.ts'
+import {commissionLetterPath, commissionLetters, commissionLettersPath, liaisonCrumb} from './liaison.ts'
 import type {CommissionLetter} from './tables.ts'
 
 type Step = 'new' | 'change' | 'answer' | 'withdrawal'
@@ -54,7 +48,7 @@ export function commissionLetterRoutes(router: Routes, deps: Deps): void {
       verb: t('commissionLetter.save'),
     }),
   })
-  listRoutes(router, deps, letterList(deps))
+  serveList(router, deps, commissionLetterList)
   for (const name of ['new', 'change'] as const)
     form(name, {
       ...step(name),
@@ -94,71 +88,9 @@ export function commissionLetterRoutes(router: Routes, deps: Deps): void {
 const withdrawalLabel = ({answeredOn}: CommissionLetter, t: Translate) =>
   t(answeredOn ? 'commissionLetter.withdrawAnswer' : 'commissionLetter.step.withdrawal')
 
-function statusBadge({dueOn, answeredOn}: CommissionLetter, today: Day, t: Translate) {
-  const badge = (state: string, tone: string) => ({tone, label: t(`commissionLetter.stands.${state}`)})
-  if (answeredOn) return dueOn && answeredOn > dueOn ? badge('answeredLate', 'good') : badge('answered', 'good')
-  if (!dueOn) return badge('noted', 'neutral')
-  return dueOn < today ? badge('late', 'attention') : badge('waits', 'info')
-}
-
 async function requireLetter(ctx: Ctx, {db}: Deps): Promise<CommissionLetter> {
   return orNotFound(await commissionLetters.one(db, ctx.state.caller.ability, String(ctx.params.id)))
 }
-
-const letterList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: commissionLettersPath,
-    messages: 'commissionLetter',
-    title: 'liaison.title',
-    exportName: 'liaison.exportName',
-    lead: 'commissionLetter.listLead',
-    allows: (ability) => canSome(ability, 'read', 'CommissionLetter'),
-    async items({ability}) {
-      const rows = await commissionLetters
-        .all(deps.db, ability)
-        .orderBy('datedOn', 'desc')
-        .orderBy('id', 'desc')
-        .execute()
-      const waits = ({dueOn, answeredOn}: CommissionLetter) => (answeredOn === null && dueOn) || '9'
-      return rows
-        .sort((one, other) => waits(one).localeCompare(waits(other)))
-        .map((row) => ({...row, href: commissionLetterPath(row.id), name: row.title, under: row.number}))
-    },
-    head: 'commissionLetter.field.title',
-    exportEvent: {type: 'personnel.commission-letters.exported'},
-    columns: [
-      {
-        label: 'commissionLetter.field.datedOn',
-        arranged: {name: 'datedOn'},
-        of: ({datedOn}) => datedOn,
-        isDay: true,
-        as: 'nowrap',
-      },
-      {
-        label: 'commissionLetter.field.dueOn',
-        arranged: {name: 'dueOn'},
-        of: ({dueOn}) => dueOn,
-        isDay: true,
-        as: 'nowrap',
-      },
-      {
-        label: 'commissionLetter.field.answerer',
-        of: ({answerer, answeredOn}, {t}) => formatNameAndDateByline(answerer, answeredOn, t),
-      },
-      {
-        label: 'comparison.field.state',
-        arranged: {name: 'state'},
-        ranks: ['late', 'waits', 'answeredLate', 'answered', 'noted'].map((name) => `commissionLetter.stands.${name}`),
-        of: (row, {today, t}) => statusBadge(row, today, t),
-      },
-    ],
-    add: {
-      path: `${commissionLettersPath}/new`,
-      label: 'commissionLetter.step.new',
-      allows: (ability) => canSome(ability, 'edit', 'CommissionLetter'),
-    },
-    place: ({ability, t}) => liaisonSectionHeader(ability, commissionLettersPath, t),
-  })
 
 const above = (t: Translate) => [{...liaisonCrumb(t), href: commissionLettersPath}]
 
@@ -180,7 +112,7 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'personnel/liaison/letter', {
     title: row.title,
     crumbs: [...above(t), {label: row.number, href: null}],
-    state: statusBadge(row, deps.clock.today(), t),
+    state: commissionLetterBadge(row, deps.clock.today(), t),
     answer: {...to('answer'), ...(row.answeredOn && {label: t('commissionLetter.mendAnswer')})},
     menu: can(caller.ability, 'edit', 'CommissionLetter', row)
       ? [

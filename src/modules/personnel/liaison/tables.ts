@@ -15,7 +15,7 @@ type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName:
  * A comparison of the register with one DPIS or SEIS export. `alike` is how many of its `people` show no difference,
  * and `compared` lists the compared fields.
  */
-type Comparison = Recorded & {
+export type Comparison = Recorded & {
   system: string
   covers: string
   fileName: string

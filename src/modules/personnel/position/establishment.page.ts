@@ -1,31 +1,24 @@
 import type {Translate} from '#core'
 import {type Day, formatDay, type Lang} from '#thai'
-import {type ListFilterField, pageHead, withQuery} from '#web'
+import {formModel, pageHead, toUntranslatedOptions, withQuery} from '#web'
 import {personnelTypes} from '../official/official.ts'
-import type {UnitDirectory} from '../unit/unit-directory.ts'
+import {type UnitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {type EstablishmentRow, establishmentPath, groupEstablishmentByUnit, positionTabs} from './establishment.ts'
 import {positionPath, positionsPath} from './position.ts'
 
 export type EstablishmentFilter = {unit: string; kind: string}
 type Fields = [string, string][]
 
-export const establishmentFilterToParams = ({unit, kind}: EstablishmentFilter, without = ''): Fields =>
+const establishmentFilterToParams = ({unit, kind}: EstablishmentFilter, without = ''): Fields =>
   Object.entries({unit, kind}).filter(([name, value]) => value !== '' && name !== without)
 
-/**
- * Builds the tabs that switch between the position list and the establishment (staffing) table. Each tab's URL keeps
- * the current filters that its page supports.
- */
-export const buildPositionTabs = (current: (typeof positionTabs)[number], fields: Fields, t: Translate) =>
-  positionTabs.map((tab) => {
-    const isTable = tab === 'establishment'
-    const carried = fields.filter(([name]) => name !== 'order' && (!isTable || name === 'unit' || name === 'kind'))
-    return {
-      label: t(isTable ? 'establishment.tab' : 'position.list.tab'),
-      href: withQuery(isTable ? establishmentPath : positionsPath, carried),
-      current: tab === current,
-    }
-  })
+/** Builds the tabs that switch between the position list and the establishment table, with the filters that both have. */
+export const buildPositionTabs = (current: (typeof positionTabs)[number], filter: EstablishmentFilter, t: Translate) =>
+  positionTabs.map((tab) => ({
+    label: t(tab === 'establishment' ? 'establishment.tab' : 'position.list.tab'),
+    href: withQuery(tab === 'establishment' ? establishmentPath : positionsPath, filter),
+    current: tab === current,
+  }))
 
 type EstablishmentPageData = {
   rows: EstablishmentRow[]
@@ -88,8 +81,8 @@ export function establishmentPage(read: EstablishmentPageData, locale: Establish
     sentence: t('establishment.sentence', table.total),
     next: null,
     count: table.total.posts,
-    tabs: buildPositionTabs('establishment', fields, t),
-    filters: {href: withQuery(`${establishmentPath}/filters`, fields), count: chips.length},
+    tabs: buildPositionTabs('establishment', filter, t),
+    filters: {action: establishmentPath, count: chips.length, keep: [], groups: [buildFilterFields(read, t)]},
     chips,
     clear: establishmentPath,
     print: withQuery(`${establishmentPath}/print`, fields),
@@ -125,13 +118,11 @@ export function establishmentDocument(read: EstablishmentPageData, locale: Estab
   }
 }
 
-export const establishmentFilters = (directory: UnitDirectory): ListFilterField[] => [
-  {
-    name: 'unit',
-    label: 'establishment.branch',
-    options: [...directory.values()]
-      .filter((each) => each.closedOn === null)
-      .map(({id, label}) => ({value: id, label})),
-  },
-  {name: 'kind', label: 'position.field.kind', options: personnelTypes.map((value) => ({value, label: value}))},
-]
+function buildFilterFields({directory, filter}: EstablishmentPageData, t: Translate) {
+  const select = {kind: 'select', blank: 'list.all'} as const
+  const fields = [
+    {...unitFilter(directory), ...select, label: 'establishment.branch'},
+    {...select, name: 'kind', label: 'position.field.kind', options: toUntranslatedOptions(personnelTypes)},
+  ]
+  return formModel({fields, submission: null}, filter, [], t).list
+}

@@ -2,8 +2,8 @@ import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {showDocument} from '#services/documents'
-import {listRoutes, type SpreadsheetExport} from '#services/lists'
-import {type Ctx, getPageViewerContext, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
+import {type SpreadsheetExport, sendSpreadsheetExport} from '#services/lists'
+import {type Ctx, getPageViewerContext, parseQueryParams, type Routes, show} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
@@ -13,8 +13,6 @@ import {
   type EstablishmentFilter,
   type EstablishmentLocale,
   establishmentDocument,
-  establishmentFilters,
-  establishmentFilterToParams,
   establishmentPage,
 } from './establishment.page.ts'
 import {loadEstablishmentRows} from './establishment.store.ts'
@@ -48,13 +46,13 @@ function establishmentSheet({items}: Table, unitId: string, {t}: EstablishmentLo
 
 /** The establishment table as a page, a print page and a workbook. */
 export function establishmentRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: establishmentPath,
-    view: 'personnel/position/establishment',
-    page: async (ctx) => establishmentPage(await readTable(ctx, deps), getPageViewerContext(ctx, deps)),
-    filters: (ctx) => filtersOf(ctx, deps),
-    sheet: (ctx) => sheetOf(ctx, deps),
+  router.get(establishmentPath, async (ctx) => {
+    const model = establishmentPage(await readTable(ctx, deps), getPageViewerContext(ctx, deps))
+    show(ctx, deps, 'personnel/position/establishment', model)
   })
+  router.get(`${establishmentPath}/export.xlsx`, async (ctx) =>
+    sendSpreadsheetExport(ctx, deps, await sheetOf(ctx, deps)),
+  )
   router.get(`${establishmentPath}/print`, async (ctx) => {
     const document = establishmentDocument(await readTable(ctx, deps), {lang: 'th', t: translator('th')})
     await showDocument(ctx, deps, 'personnel/position/establishment-print', document)
@@ -76,23 +74,6 @@ async function readTable(ctx: Ctx, deps: Deps) {
   const today = deps.clock.today()
   const rows = await loadEstablishmentRows(deps.db, ability, {units, kind: filter.kind}, today)
   return {rows, filter, directory, today, keeps: canSome(ability, 'edit', 'Position')}
-}
-
-async function filtersOf(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'Position')) throw notFound()
-  const filter = filterOf(ctx)
-  const directory = await unitDirectory(deps.db)
-  const t = translatorFor(ctx)
-  const fields = establishmentFilterToParams(filter)
-  return {
-    list: t('establishment.title'),
-    back: withQuery(establishmentPath, fields),
-    chosen: Object.fromEntries(fields),
-    count: fields.length,
-    keep: [],
-    filters: establishmentFilters(directory),
-  }
 }
 
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {

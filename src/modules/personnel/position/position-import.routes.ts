@@ -11,7 +11,6 @@ import {
   parsePreviewVersion,
 } from '#services/imports'
 import {isJobActive, type JobProgress, loadJobProgress} from '#services/jobs'
-import {listRoutes} from '#services/lists'
 import {
   type Ctx,
   confirmButton,
@@ -22,6 +21,7 @@ import {
   parseQueryParams,
   type Routes,
   sendWorkbook,
+  show,
   translatorFor,
 } from '#web'
 import {
@@ -193,11 +193,9 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
     const t = translatorFor(ctx)
     sendWorkbook(ctx, t('positionImport.exampleName'), await positionsExample(t))
   })
-  listRoutes(router, deps, {
-    path: `${positionImportsPath}/:id`,
-    view: 'personnel/position/import',
-    page: (ctx) => loadImport(ctx, deps),
-  })
+  router.get(`${positionImportsPath}/:id`, async (ctx) =>
+    show(ctx, deps, 'personnel/position/import', await loadImport(ctx, deps)),
+  )
   form('application', {
     postTo: `${positionImportsPath}/:id/application`,
     run: (tx, _, __, {param, ctx}) => schedulePositionImport(tx, param('id'), parsePreviewVersion(ctx.state.body)),

@@ -8,26 +8,22 @@ import {positionOccupancyStatuses} from './position.ts'
 import {positionLevels, positionTypes} from './position-level.ts'
 import type {PositionTable} from './tables.ts'
 
-export const positionListPageSize = 50
-
 /** The sort orders of the list: numerically by position number (2 before 10), or by title. */
 export const positionSortOrders = ['number', 'title'] as const
 
 /** The allowed values of each fixed-choice filter, by query parameter name. */
-export const positionFilterChoices = {
+const positionFilterChoices = {
   kind: personnelTypes,
   type: positionTypes,
   level: positionLevels,
   state: positionOccupancyStatuses,
 } as const
-export type PositionFilterName = keyof typeof positionFilterChoices
-export const positionFilterNames = Object.keys(positionFilterChoices) as PositionFilterName[]
 
 export type PositionFilter = {
   text: string
   unit: string
   ministry: string
-  only: Partial<Record<PositionFilterName, string>>
+  only: Partial<Record<keyof typeof positionFilterChoices, string>>
   order: (typeof positionSortOrders)[number]
 }
 
@@ -41,15 +37,6 @@ export function readPositionFilter(query: OfficialListParams): PositionFilter {
   const text = (query.q ?? '').trim().slice(0, 255)
 
   return {text, unit: (query.unit ?? '').slice(0, 26), ministry: (query.ministry ?? '').slice(0, 255), only, order}
-}
-
-/** Converts the filter to query parameters, omitting the parameter named `without`. */
-export function positionFilterToParams(
-  {text, unit, ministry, only, order}: PositionFilter,
-  without = '',
-): [string, string][] {
-  const all = Object.entries({q: text, unit, ministry, ...only, order: order === 'number' ? '' : order})
-  return all.filter(([name, value]) => value !== '' && name !== without)
 }
 
 /** Returns the cursor of the page that follows a position. */

@@ -1,13 +1,11 @@
 import {z} from 'zod'
-import {canSome} from '#core'
-import {notFound} from '#lib'
-import {type ApiRequest, apiPageSize, input, listOperation, output} from '#services/api'
-import type {FormerListSource} from '#services/lists'
+import {type ApiRequest, input, listOperation, openDeclaredList, output} from '#services/api'
 import {formatDay, fullName} from '#thai'
 import {toUntranslatedOptions} from '#web'
 import {officialPath, personnelTypes} from '../official/official.ts'
 import {loadUnitChoices} from '../unit/unit-choices.ts'
-import type {UnitDirectory} from '../unit/unit-directory.ts'
+import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import {positionList} from './position.list.ts'
 import {administrationLevels, positionOccupancyStatuses, positionPath, positionsPath} from './position.ts'
 import {positionLevels, positionTypes} from './position-level.ts'
 import {
@@ -16,10 +14,9 @@ import {
   occupancyBadge,
   resolvePositionOccupancy,
 } from './position-list.page.ts'
-import {positionsSource} from './position-list.source.ts'
-import {countPositions, listPositionMinistries, listPositions} from './position-list.store.ts'
-import {decodeKeysetCursor, encodeKeysetCursor, positionSortOrders, toPositionCursor} from './position-list.ts'
-import {type PositionWithHolders, parsePositionListRequest, withPositionHolders} from './read-positions.ts'
+import {listPositionMinistries} from './position-list.store.ts'
+import {decodeKeysetCursor, positionSortOrders} from './position-list.ts'
+import {type PositionWithHolders, withPositionHolders} from './read-positions.ts'
 
 const {text} = output
 
@@ -85,8 +82,6 @@ function presentPosition(
   }
 }
 
-type Row = PositionWithHolders & {id: string}
-
 const countColumns = ['title', 'level', 'agency', 'department', 'kind', 'state', 'vacantSince']
 
 export const listPositionsOperation = listOperation({
@@ -112,27 +107,12 @@ export const listPositionsOperation = listOperation({
   columns: {sort: ['number', ...countColumns, 'holder'], count: countColumns, dates: ['vacantSince']},
   item,
   async open(request) {
-    const {deps, ability, query, t} = request
-    if (!canSome(ability, 'read', 'Position')) throw notFound()
-    const params = await parsePositionListRequest(deps, query)
-    const {filter, directory, asks} = params
-    const {columns, readAll} = positionsSource(deps, ability, params, t)
-    const source: FormerListSource<Row> = {
-      columns,
-      readAll: async (names) => (await readAll(names)).map((position) => ({...position, id: position.row.id})),
-    }
+    const {deps, ability} = request
+    const list = await openDeclaredList(positionList, request)
+    const directory = await unitDirectory(deps.db)
     return {
-      source,
-      async readPage() {
-        const rows = await listPositions(deps.db, ability, asks, decodeKeysetCursor(query.after), apiPageSize + 1)
-        const last = rows.length > apiPageSize && rows[apiPageSize - 1]
-        return {
-          rows: rows.slice(0, apiPageSize).map((row): Row => ({id: row.id, row, holders: [], since: null})),
-          total: await countPositions(deps.db, ability, asks),
-          next: last ? {after: encodeKeysetCursor(toPositionCursor(last, filter))} : null,
-        }
-      },
-      async present(page: readonly Row[]) {
+      ...list,
+      async present(page: readonly PositionWithHolders[]) {
         const rows = page.map(({row}) => row)
         const positions = await withPositionHolders(deps, ability, rows)
         return {items: positions.map((position) => presentPosition(position, directory, request))}

@@ -93,7 +93,7 @@ export function positionPage(read: PositionPageData, {ability, lang, today, t}: 
   }
 }
 
-export const displayedPositionFields = [
+const displayedPositionFields = [
   'number',
   'title',
   'positionType',

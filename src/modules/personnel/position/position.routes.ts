@@ -1,30 +1,13 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {conflict, forbidden, notFound, orNotFound} from '#lib'
-import type {ExportCellValue} from '#lib/sheets'
+import {conflict, forbidden, orNotFound} from '#lib'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type SpreadsheetExport} from '#services/lists'
-import {fullName} from '#thai'
-import {
-  type Ctx,
-  correctionForm,
-  formGroup,
-  getPageViewerContext,
-  idParam,
-  parseQueryParams,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
+import {serveList} from '#services/lists'
+import {type Ctx, correctionForm, formGroup, getPageViewerContext, idParam, type Routes, show} from '#web'
 import {buildFieldError} from '#web/fields'
 import {describeLatestChange, validateLatestChangeCorrection} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
 import {loadExpectedHoldings} from '../order/expected-holdings.store.ts'
-import {
-  createUnitExportEventBuilder,
-  resolveExportUnitId,
-  type UnitDirectory,
-  unitDirectory,
-} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {findPromisedDate} from './occupancy.ts'
 import {
   abolishPosition,
@@ -41,7 +24,8 @@ import {
   positionStatusChangeFields,
   validatePositionLevels,
 } from './position.fields.ts'
-import {displayedPositionFields, positionPage} from './position.page.ts'
+import {positionList} from './position.list.ts'
+import {positionPage} from './position.page.ts'
 import {
   listPositionHistoryRows,
   loadCurrentPositionHolders,
@@ -51,88 +35,13 @@ import {
   positions,
 } from './position.store.ts'
 import {positionPath, positionsPath} from './position.ts'
-import {positionFilters, positionsPage, resolvePositionOccupancy} from './position-list.page.ts'
-import {positionsSource} from './position-list.source.ts'
-import {countPositions, listPositionMinistries} from './position-list.store.ts'
-import {decodeKeysetCursor, type KeysetCursor, positionListPageSize, toPositionCursor} from './position-list.ts'
-import {
-  type PositionWithHolders,
-  parsePositionListRequest,
-  readPositions,
-  withPositionHolders,
-} from './read-positions.ts'
 import type {PositionTable} from './tables.ts'
-
-const batchSize = 500
-
-const columns = ['kind', ...displayedPositionFields] as const
-
-/** The list of posts as a workbook, with the same rows in the same order as on the page. */
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
-  const {caller} = ctx.state
-  if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
-  const query = parseQueryParams(ctx)
-  const params = await parsePositionListRequest(deps, query)
-  const {filter, directory, asks} = params
-  const t = translatorFor(ctx)
-  async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {
-    for (let from: KeysetCursor | null = null; ;) {
-      const some: PositionWithHolders[] = await readPositions(deps, caller.ability, asks, {from, limit: batchSize})
-      for (const each of some) yield cellsOf(each, directory, t)
-      const last = some.at(-1)?.row
-      if (!last || some.length < batchSize) return
-      from = toPositionCursor(last, filter)
-    }
-  }
-  async function* arrangedRows(arranged: PositionWithHolders[]) {
-    const shown = await withPositionHolders(
-      deps,
-      caller.ability,
-      arranged.map(({row}) => row),
-    )
-    for (const each of shown) yield cellsOf(each, directory, t)
-  }
-  const unitId = resolveExportUnitId(directory, filter.unit)
-  const source = positionsSource(deps, caller.ability, params, t)
-  return buildSortedOrGroupedExport(source, {query, lang: ctx.state.lang}, (arranged) => ({
-    name: t('position.exportName'),
-    sheet: t('position.exportName'),
-    keepsStoredValues: true,
-    headings: [
-      ...columns.map((column) => t(`position.field.${column}`)),
-      t('position.stateLabel'),
-      t('position.holder'),
-      t('position.vacantSinceLabel'),
-    ],
-    rows: arranged ? arrangedRows(arranged) : rows(),
-    count: null,
-    eventOf: createUnitExportEventBuilder('personnel.position.exported', unitId),
-  }))
-}
-
-function cellsOf(each: PositionWithHolders, directory: UnitDirectory, t: Translate): ExportCellValue[] {
-  const {row, holders, since} = each
-  const cells = columns.map((column) => {
-    if (column === 'unitId') return directory.get(row.unitId)?.label ?? ''
-    if (column === 'administration') return t(`position.administration.${row.administration ?? 'unknown'}`)
-    return row[column]
-  })
-  const names = holders.map(({official}) => (official ? fullName(official) : t('position.holderUnseen')))
-  const state = t(`position.state.${resolvePositionOccupancy(each)}`)
-  return [...cells, state, names.join(', ') || null, since === null ? null : {date: since}]
-}
 
 const positionRoutePath = `${positionsPath}/:id`
 
 /** Registers the list, detail page and forms for staff positions. */
 export function positionRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: positionsPath,
-    view: 'personnel/position/index',
-    page: (ctx) => pageOf(ctx, deps),
-    filters: (ctx) => filtersOf(ctx, deps),
-    sheet: (ctx) => sheetOf(ctx, deps),
-  })
+  serveList(router, deps, positionList)
   positionFormRoutes(router, deps)
   router.get(positionRoutePath, (ctx) => showPosition(ctx, deps))
 }
@@ -235,38 +144,6 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
       values: () => ({since: deps.clock.today()}),
       run: (tx, {id}, input, {version}) => act(tx, id, {...input, version}),
     })
-}
-
-async function pageOf(ctx: Ctx, deps: Deps) {
-  const {caller, lang} = ctx.state
-  const {ability} = caller
-  if (!canSome(ability, 'read', 'Position')) throw notFound()
-  const query = parseQueryParams(ctx)
-  const t = translatorFor(ctx)
-  const params = await parsePositionListRequest(deps, query)
-  const {filter, directory, asks} = params
-  const from = decodeKeysetCursor(query.after)
-  const list = await applyListSortAndGrouping(ctx, positionsSource(deps, ability, params, t), {
-    pageSize: positionListPageSize,
-  })
-  const shown = list.rows
-    ? await withPositionHolders(
-        deps,
-        ability,
-        list.rows.map(({row}) => row),
-      )
-    : await readPositions(deps, ability, asks, {from, limit: positionListPageSize + 1})
-  const total = list.total ?? (await countPositions(deps.db, ability, asks))
-  const keeps = canSome(ability, 'edit', 'Position')
-  return list.complete(positionsPage({shown, filter, directory, total, onFirst: from === null, keeps}, lang, t))
-}
-
-async function filtersOf(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'Position')) throw notFound()
-  const {filter, directory} = await parsePositionListRequest(deps, parseQueryParams(ctx))
-  const ministries = await listPositionMinistries(deps.db, ability)
-  return positionFilters(filter, directory, ministries, translatorFor(ctx))
 }
 
 async function requirePosition(ctx: Ctx, deps: Deps): Promise<PositionTable> {

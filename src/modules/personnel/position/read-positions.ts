@@ -7,14 +7,15 @@ import {loadExpectedHoldings} from '../order/expected-holdings.store.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {findPromisedDate, findVacancyStartDate} from './occupancy.ts'
 import {loadCurrentPositionHolders, loadPositionHoldings} from './position.store.ts'
-import {listPositions, type PositionListQuery} from './position-list.store.ts'
-import {type KeysetCursor, type PositionFilter, readPositionFilter} from './position-list.ts'
+import type {PositionListQuery} from './position-list.store.ts'
+import {type PositionFilter, readPositionFilter} from './position-list.ts'
 import type {PositionTable} from './tables.ts'
 
 export type PositionHolder = NonNullable<
   Awaited<ReturnType<typeof loadCurrentPositionHolders>> extends Map<string, infer H> ? H : never
 >[number]
 export type PositionWithHolders = {
+  id: string
   row: PositionTable
   holders: PositionHolder[]
   since: string | null
@@ -30,15 +31,6 @@ export async function parsePositionListRequest(deps: Deps, query: OfficialListPa
   return {filter, directory, asks: {filter, units, today: deps.clock.today()}}
 }
 
-export async function readPositions(
-  deps: Deps,
-  ability: Ability,
-  asks: PositionListQuery,
-  {from, limit}: {from: KeysetCursor | null; limit: number},
-): Promise<PositionWithHolders[]> {
-  return withPositionHolders(deps, ability, await listPositions(deps.db, ability, asks, from, limit))
-}
-
 export async function withPositionHolders(
   {db, clock}: Deps,
   ability: Ability,
@@ -51,6 +43,7 @@ export async function withPositionHolders(
   const holdings = await loadPositionHoldings(db, vacant)
   const expected = await loadExpectedHoldings(db, vacant)
   return rows.map((row) => ({
+    id: row.id,
     row,
     holders: holders.get(row.id) ?? [],
     since: findVacancyStartDate(holdings.get(row.id) ?? [], today),

@@ -6,14 +6,10 @@ import {addDays, type Day, fiscalYearOf, formatDay, formatNumber} from '#thai'
 import {calculateLeaveBalance, calculateVacationEntitlement, calculateYearEndVacationLeft} from '../leave/balance.ts'
 import {type LeaveLaw, loadLeaveLaw} from '../leave/law.ts'
 import {listFiscalHalfYears} from '../leave/leave.ts'
-import {
-  calculateLeaveYearFigures,
-  formatLeaveFigure,
-  halfYearLeaveColumns,
-  leaveYearColumns,
-} from '../leave/people.page.ts'
+import {formatLeaveFigure, halfYearLeaveColumns} from '../leave/people.page.ts'
 import {loadOfficialLeaveProfiles} from '../leave/person.store.ts'
 import {calculatePersonHalfYearLeave, listLeaveInFiscalYear, type OfficialLeaveProfile} from '../leave/person.ts'
+import {calculateLeaveYearFigures, leaveYearColumns} from '../leave/year-figures.ts'
 import {findOngoingServiceBreak} from '../official/tenure/index.ts'
 import type {PersonnelFileOrder} from '../order/list/list.official.ts'
 import {formatOrderNumber} from '../order/order.ts'

@@ -1,7 +1,6 @@
 // The names and trees of all units, kept in memory because lists of officials show them in every row.
 
-import {cached, type Reader} from '#core'
-import type {SpreadsheetExport} from '#services/lists'
+import {cached, type NewEvent, type Reader} from '#core'
 import {compareThaiText, type Day} from '#thai'
 import type {ListFilterField} from '#web'
 import {allUnits, listChangedUnitStates, listUnitsOnDate} from './unit.store.ts'
@@ -113,5 +112,11 @@ export const unitFilter = (directory: UnitDirectory): ListFilterField => ({
  * under the unit `unitId`, which is '' if the installation has no units yet.
  */
 export const createUnitExportEventBuilder =
-  (type: string, unitId: string, params: Record<string, unknown> = {}): SpreadsheetExport['eventOf'] =>
-  (rows) => ({type, subject: 'Unit', subjectId: unitId, unitId: unitId || null, after: {rows, ...params}})
+  (type: string, unitId: string, params: Record<string, unknown> = {}) =>
+  (rows: number): NewEvent => ({
+    type,
+    subject: 'Unit',
+    subjectId: unitId,
+    unitId: unitId || null,
+    after: {rows, ...params},
+  })

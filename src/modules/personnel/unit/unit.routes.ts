@@ -1,9 +1,18 @@
 import {canSome, type Deps, type Translate} from '#core'
-import {notFound, orNotFound, sumCounts} from '#lib'
+import {invalid, notFound, orNotFound, sumCounts} from '#lib'
 import {loadTimeline} from '#services/history'
-import {listRoutes, refuseFiltersOnPage} from '#services/lists'
 import {buildNormalisedSearchText, type Day, readThaiDate} from '#thai'
-import {type Ctx, idParam, loadRecordPanels, pageHead, type Routes, show, translatorFor, withQuery} from '#web'
+import {
+  type Ctx,
+  idParam,
+  loadRecordPanels,
+  pageHead,
+  type Routes,
+  show,
+  translatorFor,
+  wantsJson,
+  withQuery,
+} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {buildActingAppointmentsPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
@@ -162,7 +171,10 @@ function emptyOf(none: boolean, can: Can, t: Translate) {
 }
 
 export function unitRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: unitsPath, view: 'personnel/unit/index', page: (ctx) => loadUnits(ctx, deps)})
+  router.get(unitsPath, async (ctx) => {
+    const model = await loadUnits(ctx, deps)
+    show(ctx, deps, 'personnel/unit/index', model, model.day.problem ? 422 : 200)
+  })
   unitFormRoutes(router, deps)
   router.get(`${unitsPath}/:id`, (ctx) => showUnit(ctx, deps))
 }
@@ -174,7 +186,7 @@ async function loadUnits(ctx: Ctx, deps: Deps) {
   const typedDay = single(ctx.query.on)
   const read = typedDay === '' ? null : readThaiDate(typedDay)
   const t = translatorFor(ctx)
-  if (read && !read.ok) refuseFiltersOnPage(ctx, [{field: 'on', message: read.problem}])
+  if (read && !read.ok && wantsJson(ctx)) throw invalid([{field: 'on', message: read.problem}])
   const on = read?.ok && read.day !== today ? read.day : null
   const params: UnitsParams = {
     tree: readFilters(ctx.query, {tree: choiceFilter(unitHierarchies)}).tree ?? 'belongs-to',

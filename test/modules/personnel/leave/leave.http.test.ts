@@ -337,7 +337,10 @@ test('the yearly leave table counts only approved days, and distinguishes zero f
   await insertTestLeave(deps, id, ['study', '2027-01-01', '2027-01-10'])
   await insertTestLeave(deps, id, ['personal', '2027-02-01', '2027-02-01'], {state: 'waiting'})
   const {items} = await read(head, `${base}/officials`)
-  t.like(items, [{figures: {sick: 2, personal: null, other: 10, left: null}}, {figures: {sick: null}}])
+  t.like(items, [
+    {sick: 2, personal: null, other: 10, total: 12, left: null},
+    {sick: null, total: null},
+  ])
   t.is(items.length, 2)
   t.is((await read(head, `${base}/officials?q=${encodeURIComponent('อารี')}`)).items.length, 1)
   const book = await fetch(`${head.url}${base}/officials/export.xlsx?year=2569`, {headers: {cookie: head.cookie ?? ''}})

@@ -7,7 +7,7 @@ import {followToImportPreview, uploadAndPreview, uploadCsvLines} from '../../../
 
 const winter = leaveTotalsPath('2026-10-01')
 const path = `${winter}/import`
-const figures = async (client: Client) => (await client.getJson(winter)).json().items[0].figures
+const figures = async (client: Client) => (await client.getJson(winter)).json().items[0]
 
 test('the totals preview lists ignored columns, unmatched people and unchanged rows, and saves nothing', async (t) => {
   const {deps, clerk, treasury} = await setUpOfficeForLeaveTests(t)

@@ -10,7 +10,11 @@ const winter = leaveTotalsPath('2026-10-01')
 const unknown = {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDays: null, daysAway: 0}
 
 const figures = async (client: Client, path = winter) =>
-  (await client.getJson(path)).json().items.map((item: {figures: object}) => item.figures)
+  (await client.getJson(path))
+    .json()
+    .items.map((item: Record<string, unknown>) =>
+      Object.fromEntries(Object.keys(unknown).map((name) => [name, item[name]])),
+    )
 const upload = (client: Client, ...rows: string[]) =>
   importTable(client, `${winter}/import`, {}, {field: 'file', name: 'วันลา.csv', bytes: Buffer.from(rows.join('\n'))})
 const headings = 'เลขประจำตัวประชาชน,ชื่อ-สกุล,วันลาป่วยและลากิจ,จำนวนครั้งที่ลา,มาสาย,ขาดราชการ'

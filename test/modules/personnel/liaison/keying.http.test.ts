@@ -49,7 +49,7 @@ test('a letter from the Office of the Civil Service Commission stays in HR’s t
   t.is((await hr.post(`${at}/answer`, {...answer, answeredOn: '16/1/2570'})).status, 422)
   t.is((await hr.post(`${at}/answer`, answer)).status, 303)
   t.is((await hr.post(`${at}/answer`, answer)).status, 409)
-  t.regex((await chief.get(letters)).text, /นางสุดา 15 ม.ค. 2570.*ตอบแล้ว \(เกินกำหนด\)/s)
+  t.regex((await chief.get(letters)).text, /นางสุดา.*15 ม.ค. 2570.*ตอบแล้ว \(เกินกำหนด\)/s)
   t.notRegex((await hr.get('/')).text, /สำรวจกำลังคน/)
 })
 

@@ -59,7 +59,7 @@ test('only HR and the governor can read a secret order, and only HR can read a d
   await deps.db.updateTable('personnelOrder').set({issued: 1}).execute()
   t.is((await governor.get(order ?? '')).status, 200)
   t.is((await deputy.get(order ?? '')).status, 404)
-  t.is((await (await as('auditor')).get('/personnel/orders')).status, 403)
+  t.is((await (await as('auditor')).get('/personnel/orders')).status, 404)
 })
 
 test('the order form rejects an invalid date and a cancellation without a target order, and keeps the input', async (t) => {

@@ -94,7 +94,7 @@ test('the establishment table counts positions by unit, staff category, type and
     ((await client.getJson(`/personnel/establishment${query}`)).json() as Table).total.posts
   t.is(await narrowed(`?unit=${hospital}`), 1)
   t.is(await narrowed('?kind=ข้าราชการ'), 4)
-  for (const more of ['', '/print', '/filters', '/export.xlsx', '?kind=ลูกจ้างประจำ'])
+  for (const more of ['', '/print', '/export.xlsx', '?kind=ลูกจ้างประจำ'])
     t.is((await client.get(`/personnel/establishment${more}`)).status, 200, more)
 })
 

@@ -19,7 +19,7 @@ test('the lists of units, positions and orders have the rows of their pages, in 
     for (const query of each) {
       const path = `/personnel/${list}?${new URLSearchParams(query)}`
       const shown = []
-      for (let next = path; next; next = shown.at(-1).next) shown.push((await hr.getJson(next)).json())
+      for (let next = path; next; next = shown.at(-1).pager?.next) shown.push((await hr.getJson(next)).json())
       const ids = (await readAllPages(program, path)).flatMap(({items}) => pluckIds(items))
       t.true(ids.length > 0, path)
       t.deepEqual(

@@ -1,12 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
+import {positionImportsPath} from '#modules/personnel/position/position-import.ts'
 import {serve, testDeps} from '../../../support/app.ts'
+import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {insertOfficialFromForm, postOfficialCorrection} from '../../../support/modules/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {positionInput} from '../../../support/modules/personnel/positions.ts'
 import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
+import {cellOf, type ListCell} from '../../../support/pages/list-rows.ts'
 import {submitWithReason} from '../../../support/pages/retype.ts'
 import {createTestPerson} from '../../../support/people.ts'
+import {followToImportPreview} from '../../../support/services/sent-tables.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
@@ -28,9 +32,9 @@ async function office(t: ExecutionContext) {
 }
 
 type Listed = {
-  items: {number: string; occupancy: string; holders: {name: string; elsewhere: string | null}[]}[]
+  items: {number: string; cells: ListCell[]}[]
   total: number
-  next: string | null
+  pager: {next: string | null}
 }
 
 test('positions are listed in numeric order, searched by number and title, and filtered by occupancy', async (t) => {
@@ -60,12 +64,24 @@ test('positions are listed in numeric order, searched by number and title, and f
     ['2', '100'],
   )
   t.is((await list(`?unit=${named(health).id}`)).total, 0)
-  const [elsewhere] = (await list('?state=occupied')).items[0]?.holders ?? []
-  t.is(elsewhere?.elsewhere, `ปฏิบัติงานที่${health}`)
+  t.like(
+    (await list('?state=occupied')).items.flatMap((item) => cellOf(item, 'holder').lines),
+    [{text: `ปฏิบัติงานที่${health}`}],
+  )
   t.is((await head.get('/personnel/positions')).status, 200)
-  t.is((await head.get('/personnel/positions/filters')).status, 200)
+  t.is((await head.get('/personnel/positions?panel=filters')).status, 200)
   const file = await head.get('/personnel/positions/export.xlsx')
   t.is(file.status, 200)
+})
+
+test('the import reads the list’s workbook in both languages without a question', async (t) => {
+  const {head, add} = await office(t)
+  await add({number: '10'})
+  for (const lang of ['th', 'en']) {
+    const bytes = await downloadBytes(head, `/personnel/positions/export.xlsx?lang=${lang}`)
+    const sent = await head.upload(positionImportsPath, {}, {field: 'file', name: 'ก.xlsx', bytes})
+    t.like(await followToImportPreview(head, sent), {questions: {length: 0}, rows: {known: [2]}}, lang)
+  }
 })
 
 test('paging through the position list returns every position in order', async (t) => {
@@ -73,9 +89,9 @@ test('paging through the position list returns every position in order', async (
   for (let at = 1; at <= 53; at++) await add({number: String(at)})
   const seen: string[] = []
   for (let href: string | null = '/personnel/positions'; href;) {
-    const {items, next} = (await head.getJson(href)).json() as Listed
+    const {items, pager} = (await head.getJson(href)).json() as Listed
     seen.push(...items.map(({number}) => number))
-    href = next
+    href = pager.next
   }
   t.deepEqual(
     seen,

@@ -14,7 +14,6 @@ import {
   parsePreviewVersion,
   parseTableFile,
 } from '#services/imports'
-import {listRoutes} from '#services/lists'
 import {
   type Ctx,
   confirmButton,
@@ -23,6 +22,7 @@ import {
   parseQueryParams,
   type Routes,
   sendWorkbook,
+  show,
   translatorFor,
 } from '#web'
 import {formatPositionName} from '../../official/official.ts'
@@ -230,11 +230,7 @@ export function annexRoutes(router: Routes, deps: Deps): void {
     ...buildImportFormOptions(deps, 'annex', ({id}: OrderTable) => ({orderId: id})),
   })
   router.get(`${annexes}/example.xlsx`, (ctx) => sendExample(ctx, deps))
-  listRoutes(router, deps, {
-    path: `${annexes}/:annex`,
-    view: 'personnel/order/annex',
-    page: (ctx) => loadAnnex(ctx, deps),
-  })
+  router.get(`${annexes}/:annex`, async (ctx) => show(ctx, deps, 'personnel/order/annex', await loadAnnex(ctx, deps)))
   router.get(`${annexes}/:annex/refused.xlsx`, (ctx) => sendRefused(ctx, deps))
   form('application', {
     postTo: `${annexes}/:annex/application`,

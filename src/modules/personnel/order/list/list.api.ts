@@ -1,15 +1,16 @@
 import {z} from 'zod'
-import {pluckIds} from '#lib'
-import {type ApiRequest, apiPageSize, input, listOperation, output} from '#services/api'
-import {decodeKeysetCursor, encodeKeysetCursor} from '../../position/position-list.ts'
+import {canSome} from '#core'
+import {forbidden, pluckIds} from '#lib'
+import {type ApiRequest, input, listOperation, openDeclaredList, output} from '#services/api'
+import {decodeKeysetCursor} from '../../position/position-list.ts'
 import {findUndoingOrders} from '../effect/effect.replaced.store.ts'
+import {orderList} from '../order.list.ts'
 import {countOrderPeople} from '../order.store.ts'
 import {formatOrderNumber, orderOrigins, orderPath, orderStates, orderStatusBadge, ordersPath} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {listChangedOrderIds} from './list.changes.store.ts'
-import {ordersSource, requireOrderReader} from './list.source.ts'
-import {countOrders, listOrders, listOrdersByIds} from './list.store.ts'
+import {listOrdersByIds} from './list.store.ts'
 import {orderFilterChoices, orderListSortOrders, readOrderFilter} from './list.ts'
 
 const {text} = output
@@ -78,25 +79,12 @@ export const listOrdersOperation = listOperation({
     listIds: ({deps, ability}, since) => listChangedOrderIds(deps.db, ability, since),
   },
   async open(request) {
-    const {ctx, deps, query, t} = request
-    const {db} = deps
-    const ability = requireOrderReader(ctx)
+    const {deps, ability, query} = request
+    if (!canSome(ability, 'read', 'Order')) throw forbidden()
     const filter = {...readOrderFilter({...query, year: undefined}), year: query.year ?? null}
     return {
-      source: ordersSource(db, ability, filter, t),
-      async readPage() {
-        const rows = await listOrders(db, ability, filter, {
-          from: decodeKeysetCursor(query.after),
-          limit: apiPageSize + 1,
-        })
-        const last = rows.length > apiPageSize && rows[apiPageSize - 1]
-        return {
-          rows: rows.slice(0, apiPageSize),
-          total: await countOrders(db, ability, filter),
-          next: last ? {after: encodeKeysetCursor({key: last.effectiveOn, id: last.id})} : null,
-        }
-      },
-      readRows: (ids: string[]) => listOrdersByIds(db, ability, filter, ids),
+      ...(await openDeclaredList(orderList, request)),
+      readRows: (ids: string[]) => listOrdersByIds(deps.db, ability, filter, ids),
       present: async (rows: readonly OrderTable[]) => ({items: rows.map(await loadOrderPresenter(request, rows))}),
     }
   },

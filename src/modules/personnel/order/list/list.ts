@@ -4,8 +4,6 @@ import {choiceFilter, choiceFilters, idFilter, readFilters, yearFilter} from '#w
 import type {OfficialListParams} from '../../official/list/list.ts'
 import {disciplineKinds, orderKinds, orderOrigins, orderStates} from '../order.ts'
 
-export const orderListPageSize = 50
-
 /** The sort orders of the list, both newest first: by time of recording or by effective date. */
 export const orderListSortOrders = ['recorded', 'effective'] as const
 
@@ -15,15 +13,13 @@ export const orderFilterChoices = {
   state: orderStates,
   origin: orderOrigins,
 } as const
-export type OrderFilterName = keyof typeof orderFilterChoices
-export const orderFilterNames = Object.keys(orderFilterChoices) as OrderFilterName[]
 
 export type OrderFilter = {
   text: string
   /** The year in the number of the order, in the Buddhist Era. */
   year: number | null
   officialId: string | null
-  only: Partial<Record<OrderFilterName, string>>
+  only: Partial<Record<keyof typeof orderFilterChoices, string>>
   ordering: (typeof orderListSortOrders)[number]
 }
 
@@ -40,14 +36,4 @@ export function readOrderFilter(query: OfficialListParams): OrderFilter {
     order: choiceFilter(orderListSortOrders),
   })
   return {text: (query.q ?? '').trim().slice(0, 100), year, officialId: official, only, ordering: order}
-}
-
-/** Converts the filter to query parameters, omitting the parameter named `without`. */
-export function orderFilterToParams(
-  {text, year, officialId, only, ordering}: OrderFilter,
-  without = '',
-): [string, string][] {
-  const order = ordering === 'recorded' ? '' : ordering
-  const all = Object.entries({q: text, year: String(year ?? ''), official: officialId ?? '', ...only, order})
-  return all.filter(([name, value]) => value !== '' && name !== without)
 }

@@ -42,7 +42,7 @@ async function setUp(t: ExecutionContext) {
     const row = await listed('')
     const places = {
       page: (await client.get(cancellation)).text.includes(firstName),
-      names: row?.names.includes(firstName),
+      names: row?.names?.includes(firstName),
       count: row?.people > 0,
       search: await listed(`?q=${encodeURIComponent(firstName)}`),
       filter: await listed(`?official=${id}`),

@@ -63,13 +63,14 @@ test('orders can be filtered by type, status, year and origin, searched by numbe
     t.deepEqual(await exported(query), found, query)
   }
   const {chips} = (await hr.getJson('/personnel/orders?kind=salary&origin=recorded&year=2570')).json()
-  t.deepEqual(chips, [
-    {label: 'เลื่อนเงินเดือน', href: '/personnel/orders?year=2570&origin=recorded'},
-    {label: 'บันทึกจากคำสั่งของหน่วยงานอื่น', href: '/personnel/orders?year=2570&kind=salary'},
-    {label: 'ปี 2570', href: '/personnel/orders?kind=salary&origin=recorded'},
+  t.like(chips, [
+    {href: '/personnel/orders?origin=recorded&year=2570'},
+    {href: '/personnel/orders?kind=salary&origin=recorded'},
+    {href: '/personnel/orders?kind=salary&year=2570'},
   ])
+  t.regex(chips.map(({label}: {label: string}) => label).join(), /เลื่อนเงินเดือน,.*2570,.*บันทึกจากคำสั่งของหน่วยงานอื่น/)
   t.is((await hr.get('/personnel/orders?kind=salary&q=%E0%B9%80')).status, 200)
-  t.is((await hr.get('/personnel/orders/filters?kind=salary')).status, 200)
+  t.is((await hr.get('/personnel/orders?kind=salary&panel=filters')).status, 200)
 })
 
 test('paging through a long list in either sort order returns each order exactly once', async (t) => {
@@ -85,9 +86,9 @@ test('paging through a long list in either sort order returns each order exactly
   for (const order of ['recorded', 'effective']) {
     const seen: {id: string; effectiveOn: string}[] = []
     for (let next: string | null = `/personnel/orders?order=${order}`; next;) {
-      const page: {items: typeof seen; next: string | null} = (await hr.getJson(next)).json()
+      const page: {items: typeof seen; pager: {next: string | null}} = (await hr.getJson(next)).json()
       seen.push(...page.items)
-      next = page.next
+      next = page.pager.next
     }
     t.deepEqual([seen.length, new Set(seen.map(({id}) => id)).size], [120, 120], order)
     const keys = seen.map(({id, effectiveOn}) => (order === 'recorded' ? id : effectiveOn + id))

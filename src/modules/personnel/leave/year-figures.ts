@@ -1,0 +1,88 @@
+// Calculates an official's leave of a fiscal year from both of its sources: the approved forms, and the agency's totals.
+
+import {sumCounts} from '#lib'
+import {
+  calculateLeaveBalance,
+  calculateVacationEntitlement,
+  isLeaveUsageKnown,
+  type LimitedLeaveKind,
+  limitedLeaveKinds,
+  toLeaveLimitKind,
+} from './balance.ts'
+import {sumLeaveDays} from './days.ts'
+import {countHalfYearLeave} from './half-year.store.ts'
+import type {LeaveLaw} from './law.ts'
+import {getFiscalYearDateRange} from './leave.ts'
+import {
+  calculatePersonHalfYearLeave,
+  countLeaveDaysOnlyInAgencyTotal,
+  countVacationDaysOnlyInAgencyTotal,
+  filterLeaveInProfile,
+  findHalfYearTotal,
+  isHalfYearComplete,
+  isLeaveYearFullyRecorded,
+  listLeaveInFiscalYear,
+  listReportedHalves,
+  type OfficialLeaveProfile,
+} from './person.ts'
+
+export const leaveYearColumns = ['sick', 'personal', 'vacation', 'other', 'carried', 'left', 'withoutForms'] as const
+
+const sumKnown = (values: (number | null)[]): number | null =>
+  values.every((value) => value === null) ? null : sumCounts(values.map((value) => value ?? 0))
+
+/**
+ * Calculates the leave taken on the days `within` a year. `carried` and `left` are always those of the whole year. A
+ * figure is null if neither a form, a total nor a confirmation says anything about it.
+ */
+export function calculateLeaveYearFigures(
+  all: OfficialLeaveProfile,
+  year: number,
+  law: LeaveLaw,
+  within = getFiscalYearDateRange(year),
+) {
+  const {calendar} = law
+  const person = filterLeaveInProfile(all, ({state}) => state === 'approved')
+  const leaves = listLeaveInFiscalYear(person, year)
+  const halves = listReportedHalves(year, within).map((half) => ({half, reported: findHalfYearTotal(person, half)}))
+  const isReported = (figure: 'leaveHalves' | 'vacationHalves') =>
+    halves.some(({reported}) => typeof reported?.[figure] === 'number')
+
+  function sumLimited(kind: LimitedLeaveKind, onlyInTotals = 0) {
+    const alike = leaves.filter((leave) => toLeaveLimitKind(leave.kind) === kind)
+    const isKnown = onlyInTotals > 0 || isLeaveUsageKnown(person, kind, year, law)
+    return isKnown ? sumLeaveDays(alike, calendar, within) + onlyInTotals : null
+  }
+  const others = leaves.filter((leave) => !limitedLeaveKinds.some((each) => each === toLeaveLimitKind(leave.kind)))
+  const awayOnlyInTotals = sumCounts(
+    halves.map(({half, reported}) =>
+      reported?.daysAway ? Math.max(0, reported.daysAway - countHalfYearLeave(person.leaves, calendar, half).away) : 0,
+    ),
+  )
+  const days = {
+    sick: sumLimited('sick'),
+    personal: sumLimited('personal'),
+    vacation: sumLimited('vacation', countVacationDaysOnlyInAgencyTotal(person, year, calendar, within)),
+    other:
+      others.length > 0 || awayOnlyInTotals > 0 || isLeaveYearFullyRecorded(person, year)
+        ? sumLeaveDays(others, calendar, within) + awayOnlyInTotals
+        : null,
+    withoutForms: isReported('leaveHalves') ? countLeaveDaysOnlyInAgencyTotal(person, year, calendar, within) : null,
+  }
+  const total = sumKnown(Object.values(days)) ?? 0
+  const hasSource =
+    isReported('leaveHalves') ||
+    isReported('vacationHalves') ||
+    isLeaveYearFullyRecorded(person, year) ||
+    halves.some(({half}) => isHalfYearComplete(person, half))
+  const attendance = halves.map(({half}) => calculatePersonHalfYearLeave(person, half, calendar))
+  const {left, isWhole} = calculateLeaveBalance(all, 'vacation', year, law)
+  return {
+    ...days,
+    total: total > 0 || hasSource ? total : null,
+    carried: calculateVacationEntitlement(all, year, law).carried,
+    left: isWhole && isLeaveUsageKnown(all, 'vacation', year, law) ? left : null,
+    lateTimes: sumKnown(attendance.map(({lateTimes}) => lateTimes)),
+    unexcusedDays: sumKnown(attendance.map(({unexcusedDays}) => unexcusedDays)),
+  }
+}

@@ -1,0 +1,165 @@
+// The table of a fiscal year's leave, with a row for each official and office.
+
+import {type Ability, cached, can, type Deps, type Translate} from '#core'
+import {pluckIds} from '#lib'
+import {defineList, hiddenValue, type ListColumn, notApplicable, type Report} from '#services/lists'
+import {type Day, fiscalYearOf} from '#thai'
+import {withQuery} from '#web'
+import {readYearFilter} from '#web/fields'
+import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import {loadLeaveLaw} from './law.ts'
+import {getFiscalYearDateRange, leavesPath, leaveYearPath, officialLeavePath} from './leave.ts'
+import {buildLeaveYearLinks, canSeeOthersLeave, leaveTabs} from './overview.page.ts'
+import {
+  buildLeaveExportEvent,
+  buildLeavePeopleColumns,
+  createLeavePeoplePager,
+  leaveAgencyOptions,
+  parseLeavePeopleFilter,
+} from './people.page.ts'
+import {loadOfficialLeaveProfiles} from './person.store.ts'
+import {type LeaveTablePerson, loadLeaveTableRows, omitLeaveAfterTransfer} from './table-rows.ts'
+import {calculateLeaveYearFigures} from './year-figures.ts'
+
+type Figures = ReturnType<typeof calculateLeaveYearFigures>
+
+/** `figures` is calculated only for the rows that are shown, unless a figure orders or groups the table. */
+type Row = LeaveTablePerson & {figures?: Figures}
+
+const columnsWithoutFigures = ['name', 'unit', 'served', 'agency']
+
+async function withFigures(deps: Deps, rows: readonly Row[], year: number): Promise<readonly Row[]> {
+  if (rows.every(({figures}) => figures)) return rows
+  const law = await loadLeaveLaw(deps, deps.db)
+  const people = await loadOfficialLeaveProfiles(deps.db, pluckIds(rows))
+  return rows.map((row) => ({
+    ...row,
+    figures: calculateLeaveYearFigures(omitLeaveAfterTransfer(people.get(row.id)!, row), year, law, row.counted),
+  }))
+}
+
+/** `_law` is only part of the cache key, so that the rows are reloaded when the office's rules change. */
+const readAllRows = cached(
+  async (
+    db,
+    deps: Deps,
+    ability: Ability,
+    [q, unit, year, today]: [string, string, number, Day],
+    needsFigures: boolean,
+    _law: unknown[],
+  ): Promise<readonly Row[]> => {
+    const {rows} = await loadLeaveTableRows(db, ability, {q, unit, period: getFiscalYearDateRange(year), today})
+    return needsFigures ? withFigures(deps, rows, year) : rows
+  },
+)
+
+function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Row>[] {
+  const {name, unit, agency} = buildLeavePeopleColumns<Row>(directory, t)
+  const figure = (name: keyof Figures, label = `leave.year.${name}`): ListColumn<Row> => ({
+    name,
+    label: t(label),
+    kind: 'number',
+    value: ({figures}) => figures?.[name] ?? null,
+    sortOnly: true,
+    unrecordedLabel: t('leave.unrecorded'),
+  })
+  const summed = (name: keyof Figures) => ({...figure(name), summed: true})
+  return [
+    name,
+    unit,
+    ...(['sick', 'personal', 'vacation'] as const).map(summed),
+    {...summed('other'), under: 'total'},
+    {...figure('carried'), under: 'left', summedOncePerRecord: true},
+    {
+      ...figure('left'),
+      // The year's balance would reveal the vacation taken at the new office.
+      value: ({figures, hiddenFrom}) => (hiddenFrom === null ? (figures?.left ?? null) : hiddenValue),
+      summedOncePerRecord: true,
+    },
+    summed('withoutForms'),
+    {...summed('total'), bands: [1, 6, 11, 24]},
+    {...figure('lateTimes', 'leaveTotal.column.lateTimes'), bands: [1, 4, 9]},
+    figure('unexcusedDays', 'leaveTotal.column.unexcusedDays'),
+    {
+      name: 'unrecorded',
+      label: t('leave.year.unrecordedPeople'),
+      kind: 'number',
+      value: ({figures: it}) => Number(!it || [it.sick, it.personal, it.vacation, it.other].includes(null)),
+      sortOnly: true,
+      summed: true,
+      summedOncePerRecord: true,
+    },
+    {
+      name: 'served',
+      label: t('leave.year.served'),
+      value: ({served}) => (served ? t('leave.year.servedDays', served) : notApplicable),
+      under: 'name',
+      sortOnly: true,
+    },
+    agency,
+  ]
+}
+
+const byAgency = (title: string, column: keyof Figures, isLastYear: boolean, keywords: string): Report => ({
+  title,
+  query: (today) => ({
+    ...(isLastYear && {year: String(fiscalYearOf(today) - 1)}),
+    countBy: 'agency',
+    measure: `sum:${column}`,
+  }),
+  keywords,
+})
+
+const leaveKeywords = 'สถิติการลา ลาป่วย ลากิจ ลาพักผ่อน sick vacation absence'
+const latenessKeywords = 'มาทำงานสาย เข้างานสาย late attendance'
+
+export const leaveYearList = defineList<Row>({
+  path: leaveYearPath,
+  title: 'leave.year.many',
+  allows: canSeeOthersLeave,
+  isGrouped: true,
+  exports: true,
+  area: 'people',
+  reports: [
+    byAgency('leave.reports.daysThisYear', 'total', false, leaveKeywords),
+    byAgency('leave.reports.daysLastYear', 'total', true, leaveKeywords),
+    byAgency('leave.reports.lateThisYear', 'lateTimes', false, latenessKeywords),
+    byAgency('leave.reports.lateLastYear', 'lateTimes', true, latenessKeywords),
+  ],
+  async open(request) {
+    const {deps, ability, query, today, t} = request
+    const year = readYearFilter(query) ?? fiscalYearOf(today)
+    const {q, unit} = parseLeavePeopleFilter(query)
+    const period = getFiscalYearDateRange(year)
+    const directory = await unitDirectory(deps.db, period.to)
+    const offices = () => leaveAgencyOptions(directory, (it) => can(ability, 'read', 'OfficialLeave', it), period.from)
+    return {
+      title: t('leave.year.title', {year}),
+      columns: buildColumns(directory, t),
+      shown: [
+        ...['name', 'unit', 'served', 'total', 'other', 'sick', 'personal'],
+        ...['withoutForms', 'vacation', 'left', 'carried'],
+      ],
+      recordIdOf: ({id}) => id,
+      readPage: createLeavePeoplePager(request, {period, today}),
+      readAll(columnNames) {
+        const needsFigures = columnNames.some((name) => !columnsWithoutFigures.includes(name))
+        const law = [deps.officeLaw.changes, deps.officeLaw.today]
+        return readAllRows(deps.db, deps, ability, [q, unit, year, today], needsFigures, law)
+      },
+      withDetails: (rows) => withFigures(deps, rows, year),
+      href: ({id, mayOpen}) => (mayOpen ? withQuery(officialLeavePath(id), {year}) : null),
+      search: {hint: 'leave.search', isOwn: true},
+      filters: () => [{name: 'unit', label: 'leave.field.unit', options: offices()}],
+      notes: [t('leave.year.note')],
+      page: () => ({
+        above: [{label: t('leave.many'), href: leavesPath}],
+        lead: t('leave.year.lead'),
+        tabs: leaveTabs('year', today, t),
+        years: buildLeaveYearLinks(year, leaveYearPath, {q, unit}),
+        empty: {why: t('leave.nobody')},
+      }),
+      exportEventOf: buildLeaveExportEvent,
+    }
+  },
+})

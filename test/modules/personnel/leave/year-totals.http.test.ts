@@ -1,0 +1,59 @@
+import test, {type ExecutionContext} from 'ava'
+import {leaveYearPath, officialLeaveTotalPath} from '#modules/personnel/leave/leave.ts'
+import {moveOfficialToUnit} from '../../../support/modules/performance/appraisals.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {readPageModel, submitWithOverrides} from '../../../support/modules/salary/salary.ts'
+import {readReportLines} from '../../../support/pages/report-lines.ts'
+
+const winter = '2026-10-01'
+
+async function setUp(t: ExecutionContext) {
+  const office = await setUpOfficeForLeaveTests(t)
+  const hr = await office.as({roles: ['hr-head'], unitId: office.province})
+  return {
+    ...office,
+    hr,
+    report: async (half: string, figures: Record<string, string>) =>
+      t.is((await submitWithOverrides(hr, officialLeaveTotalPath(half, office.id), figures)).status, 303),
+    /** Reads a column of the yearly table's workbook, down to the empty row before its notes. */
+    async readColumn(query: string, heading: RegExp) {
+      const lines = await readReportLines(hr, `${leaveYearPath}/export.xlsx?${query}`)
+      const end = lines.findIndex((line) => line.startsWith(','))
+      const [headings = [], ...rows] = lines.slice(0, end).map((line) => line.split(','))
+      return rows.map((row) => row[headings.findIndex((each) => heading.test(each))])
+    },
+  }
+}
+
+test('the leave of a year by agency includes the days that were reported only as totals', async (t) => {
+  const {deps, id, report, readColumn} = await setUp(t)
+  await insertTestLeave(deps, id, ['sick', '2026-11-09', '2026-11-09'])
+  await report(winter, {leaveDays: '4.5', vacationDays: '2', daysAway: '10'})
+  t.deepEqual(await readColumn('countBy=agency', /วันลารวม/), ['16.5', '16.5'])
+})
+
+test('vacation and study leave that were reported for one half-year are in the official’s row', async (t) => {
+  const {report, readColumn} = await setUp(t)
+  await report(winter, {vacationDays: '2', daysAway: '10'})
+  t.deepEqual([await readColumn('', /^ลาพักผ่อน/), await readColumn('', /^ลาอื่น/)], [['2'], ['10']])
+})
+
+test('a pending request takes no days away from a reported total', async (t) => {
+  const {deps, id, report, readColumn} = await setUp(t)
+  await insertTestLeave(deps, id, ['sick', '2026-11-09', '2026-11-09'])
+  await deps.db.updateTable('officialLeave').set({state: 'waiting'}).execute()
+  await report(winter, {leaveDays: '4'})
+  t.deepEqual(await readColumn('', /มีแต่ยอด/), ['4'])
+})
+
+test('leave is unknown, and not 0, for an office or an official without forms and totals', async (t) => {
+  const {deps, id, hr, named, treasury, report} = await setUp(t)
+  await report(winter, {leaveDays: '4', lateTimes: '3'})
+  await moveOfficialToUnit(deps, id, named('กลุ่มงานปกครอง').id, '2026-12-01')
+  await insertTestOfficial(deps, treasury)
+  for (const [column, figure] of Object.entries({total: 4, withoutForms: 4, lateTimes: 3})) {
+    const {summary} = await readPageModel(hr, `${leaveYearPath}?countBy=agency&measure=sum:${column}`)
+    t.like(summary.lines, [{cells: [{value: 1}, {value: figure}]}, {key: treasury, cells: [{value: 2}, {value: null}]}])
+  }
+})
