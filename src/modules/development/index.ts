@@ -23,6 +23,7 @@ import {developmentPath, developmentYearSubject, developmentYears} from './year/
 export const development: Module = {
   name: 'development',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   records: {
     ...developmentYears.record,
     ...courses.record,

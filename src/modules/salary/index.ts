@@ -24,6 +24,7 @@ export const salary: Module = {
   name: 'salary',
   abilities,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   documents,
   invariants: [roundDateOrder],
   records: {...salaryTables.record, ...salaryRoundEntity.record, ...salaryLines.record},

@@ -63,7 +63,7 @@ test('a later move and retirement do not change the lists of a past year', async
     const [plan] = (await page(`${developmentRootPath}/plans?year=2569`)).items
     const {post, agency} = await page(`${plan.href}/print`)
     const {items} = await page(`/duties/decorations?year=2569&view=reach&unit=${treasury}`)
-    return {unit: plan.under, post, agency, items}
+    return {unit: plan.agency, post, agency, items}
   }
   const before = await readYear()
   t.is(before.items.length, 1)

@@ -147,7 +147,7 @@ test('the superior marks an activity as done or moves it to next year, and devel
   t.is((await readDevelopmentPage(hr, plan)).status.label, 'ติดตามผลครบแล้ว')
   const next = await readDevelopmentPage(
     official.client,
-    (await readDevelopmentPage(official.client, `${developmentRootPath}/plans?year=2571`)).own,
+    (await readDevelopmentPage(official.client, `${developmentRootPath}/plans?year=2571`)).links[0].href,
   )
   t.like(next, {status: {label: 'ร่าง'}, activities: [{need: 'การใช้ตารางคำนวณ', under: '1 ต.ค. 2570 – 30 ก.ย. 2571'}]})
   await moveOfficialToUnit(deps, official.id, unit(cultureOfficeName), '2027-04-05')

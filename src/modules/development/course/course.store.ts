@@ -119,3 +119,22 @@ export async function loadCoursesWithOccupiedPlaces(db: Reader, ids: string[]) {
   const byCourse = Map.groupBy(people.filter(occupiesCoursePlace), ({courseId}) => courseId)
   return rows.map((course) => ({...course, named: byCourse.get(course.id)?.length ?? 0}))
 }
+
+/** Lists the courses that the user may read, the latest first, each with the number of those who attended in `went`. */
+export async function listCoursesWithAttendance(db: Reader, ability: Ability) {
+  const rows = await db
+    .selectFrom('course')
+    .selectAll()
+    .select(({selectFrom}) =>
+      selectFrom('courseParticipant')
+        .select(({fn}) => fn.countAll().as('count'))
+        .whereRef('courseId', '=', 'course.id')
+        .where('result', 'in', ['passed', 'failed'])
+        .as('went'),
+    )
+    .where(visible(ability, 'read', courseSubject, 'course'))
+    .orderBy('startsOn', 'desc')
+    .orderBy('id', 'desc')
+    .execute()
+  return rows.map((row) => ({...row, went: Number(row.went)}))
+}

@@ -66,7 +66,8 @@ export const occupiesCoursePlace = ({result}: Pick<CourseParticipant, 'result'>)
 
 export const courseSubject = 'Course'
 export const participantSubject = 'CourseParticipant'
-export const coursePath = (id: string): string => `${developmentPath}/courses/${id}`
+export const coursesPath = `${developmentPath}/courses`
+export const coursePath = (id: string): string => `${coursesPath}/${id}`
 
 export const courses = entity('course', {
   subject: courseSubject,

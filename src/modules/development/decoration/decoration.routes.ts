@@ -37,7 +37,7 @@ import {
   validateDecorationStep,
 } from './decoration.actions.ts'
 import {countEarlierPendingProposals, listDecorationYears} from './decoration.store.ts'
-import {decorationsPath} from './decoration.ts'
+import {awardedDecorationsPath, decorationsPath} from './decoration.ts'
 import {citation, type DecorationCriteria, findDecorationCriteria, findHighestDecoration} from './eligibility.ts'
 import {decorationImportPath} from './import.actions.ts'
 import {
@@ -226,7 +226,10 @@ async function readLinks({db}: Deps, {ability}: Caller, year: number, t: Transla
   const importLink = {label: t('decoration.form.import.title'), href: decorationImportPath, icon: 'upload'}
   return {
     approval: await buildDevelopmentDocumentLink(db, ability, {unitId, matter: decorationListDocumentType, year}, t),
-    more: canSome(ability, 'edit', 'DecorationProposal') ? [importLink] : [],
+    more: [
+      {label: t('decoration.awarded.title'), href: awardedDecorationsPath, icon: 'clipboard'},
+      ...(canSome(ability, 'edit', 'DecorationProposal') ? [importLink] : []),
+    ],
   }
 }
 
@@ -279,7 +282,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Fo
     heads: columnLabelKeys,
     none: t('decoration.none'),
     act: {verb: t(`decoration.verb.${view}`), total},
-    filters: {action: decorationsPath, count: unit ? 1 : 0, keep: hiddenFields, fields},
+    filters: {action: decorationsPath, count: unit ? 1 : 0, keep: hiddenFields, groups: [fields]},
     export: counts.has(view) ? {href: address({}, '/export.xlsx'), count: counts.get(view) ?? 0} : null,
     certainty: terms && certaintyCallout(lang, t),
     table: terms && formatEligibilityTable(terms, t),

@@ -47,6 +47,7 @@ export type DecorationProposal = {
 }
 
 export const decorationsPath = '/duties/decorations'
+export const awardedDecorationsPath = `${decorationsPath}/awarded`
 
 export const decorationProposals = entity('decorationProposal', {
   subject: 'DecorationProposal',

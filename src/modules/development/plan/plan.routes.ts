@@ -1,23 +1,15 @@
-import {can, type Deps, type Reader} from '#core'
-import {notFound, orNotFound} from '#lib'
-import {loadOfficialPositionsOnDate, loadUnitDirectoryOnDate, withNamesOnDate} from '#modules/personnel'
-import {isFormerOfficial} from '#services/accounts'
-import {countDeletedInYear, showDeletedRecord} from '#services/disposal'
+import {can, type Deps} from '#core'
+import {orNotFound} from '#lib'
+import {showDeletedRecord} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
-import {type Day, fiscalYearOf, fullName} from '#thai'
+import {serveList} from '#services/lists'
 import {
-  buildPager,
   type Ctx,
-  confirmButton,
   createRecordByIdLoader,
   field,
   formGroup,
   getPageViewerContext,
-  listPage,
-  loadPriorYearBacklogCard,
-  pageHead,
   parseQueryParams,
   type Routes,
   show,
@@ -25,12 +17,13 @@ import {
   withdrawalForm,
 } from '#web'
 import {loadOfficialSummaries} from '../names.store.ts'
-import {developmentYearCrumbs, developmentYearTabs, requireDevelopmentYear} from '../requested-year.ts'
+import {requireDevelopmentYear} from '../requested-year.ts'
 import type {DevelopmentYearKey} from '../year/year.store.ts'
-import {developmentYearPath, developmentYearSubject, getFiscalYearReferenceDate} from '../year/year.ts'
+import {developmentYearPath} from '../year/year.ts'
 import * as act from './plan.actions.ts'
-import {buildIndividualPlanDocument, individualPlanBadge, individualPlanCrumbs, planPage} from './plan.page.ts'
-import {findIndividualPlan, listEarlierUnfinishedPlans, listIndividualPlans, listPlanActivities} from './plan.store.ts'
+import {individualPlanList} from './plan.list.ts'
+import {buildIndividualPlanDocument, individualPlanCrumbs, planPage} from './plan.page.ts'
+import {listPlanActivities} from './plan.store.ts'
 import * as it from './plan.ts'
 
 const planRoute = it.individualPlanPath(':id')
@@ -43,11 +36,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
     load: readable,
     back: ({id}) => it.individualPlanPath(id),
   })
-  listRoutes(router, deps, {
-    path: it.individualPlansPath,
-    view: 'development/plan/list',
-    page: (ctx) => loadList(ctx, deps),
-  })
+  serveList(router, deps, individualPlanList)
   formGroup(router, deps, {messages: 'individualPlan'})('begin', {
     postTo: it.individualPlansPath,
     run: (tx, _, __, {ctx}) => act.beginIndividualPlan(tx, parseQueryParams(ctx).appraisal ?? null),
@@ -165,84 +154,4 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     run: (tx, {id}, {signedOn}, {version}) => act.recordPlanSignedOnPaper(tx, deps, id, signedOn, version),
   })
-}
-
-const perPage = 100
-
-/**
- * Reads the names of the officials' units on a date. The plan's own `unitId` cannot be used, because it changes when
- * the official moves.
- */
-async function readUnitNames(db: Reader, plans: it.IndividualPlan[], day: Day) {
-  const units = await loadUnitDirectoryOnDate(db, day)
-  const posts = await loadOfficialPositionsOnDate(
-    db,
-    plans.map(({officialId}) => officialId),
-    day,
-  )
-  return new Map(posts.map(({officialId, agencyId}) => [officialId, units.get(agencyId)?.name]))
-}
-
-async function loadList(ctx: Ctx, deps: Deps) {
-  const {unitId, fiscalYear} = await requireDevelopmentYear(ctx, deps)
-  const {ability, t, today} = getPageViewerContext(ctx, deps)
-  if (!it.canListIndividualPlans(ability)) throw notFound()
-  const {officialId} = ctx.state.caller.actor
-  const from = Number(/^\d{1,6}$/.exec(parseQueryParams(ctx).from ?? '')?.[0] ?? 0)
-  const [rows, own, deleted] = await Promise.all([
-    listIndividualPlans(deps.db, ability, fiscalYear, from, perPage + 1),
-    officialId === null ? undefined : findIndividualPlan(deps.db, officialId, fiscalYear),
-    countDeletedInYear(deps.db, it.individualPlanSubject, unitId, fiscalYear),
-  ])
-  const path = developmentYearPath(fiscalYear, '/plans')
-  const first = from > 0 ? path : null
-  const next = rows.length > perPage ? `${path}&from=${from + perPage}` : null
-  const begin = {
-    action: it.individualPlansPath,
-    label: t('individualPlan.beginOwn'),
-    what: t('individualPlan.beginOwnWhat'),
-  }
-  const place = {
-    ...pageHead(t('individualPlan.one'), ...developmentYearCrumbs(fiscalYear, t)),
-    lead: t('individualPlan.listLead', {year: fiscalYear}),
-    tabs: developmentYearTabs(fiscalYear, '/plans'),
-    tabsLabel: t('development.field.fiscalYear'),
-    tabsAreYears: true,
-    own: own ? it.individualPlanPath(own.id) : null,
-    begin:
-      officialId !== null && !isFormerOfficial(ability) && !own && fiscalYear === fiscalYearOf(today)
-        ? confirmButton(begin, t)
-        : null,
-    forOthers: can(ability, 'edit', developmentYearSubject, {unitId})
-      ? developmentYearPath(fiscalYear, '/plans/new')
-      : null,
-    pager: buildPager(first, next),
-    earlier: await loadPriorYearBacklogCard(fiscalYear, {today, t}, async () =>
-      (await listEarlierUnfinishedPlans(deps.db, ability, fiscalYear)).map((row) => ({
-        label: fullName(row),
-        note: `${t('list.ofYear', {year: row.fiscalYear})} · ${individualPlanBadge(row, t).label}`,
-        href: it.individualPlanPath(row.id),
-      })),
-    ),
-    empty:
-      deleted > 0
-        ? {why: t('disposal.uncounted', {count: deleted}), todo: null, action: null}
-        : {why: t('individualPlan.none'), todo: t('individualPlan.noneTodo'), action: null},
-  }
-  const day = getFiscalYearReferenceDate(fiscalYear, today)
-  const unitNames = await readUnitNames(deps.db, rows, day)
-  const named = await withNamesOnDate(deps.db, rows.slice(0, perPage), day, ({officialId}) => officialId)
-  const items = named.map((row) => ({
-    href: it.individualPlanPath(row.id),
-    name: fullName(row),
-    under: unitNames.get(row.officialId) ?? '',
-    superior: row.superiorName,
-    badge: individualPlanBadge(row, t),
-  }))
-  type Item = (typeof items)[number]
-  const columns = [
-    {label: 'individualPlan.field.superiorName', of: ({superior}: Item) => superior},
-    {label: 'individualPlan.field.state', of: ({badge}: Item) => badge},
-  ]
-  return listPage(place, 'individualPlan.field.official', items, columns, t)
 }

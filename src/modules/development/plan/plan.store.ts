@@ -9,7 +9,7 @@ import {
   visible,
 } from '#core'
 import {selectCompetencyGaps, selectReleasedAppraisals, selectStatedDevelopmentNeeds} from '#modules/performance'
-import {leftServiceStatus, provinceOfUnit} from '#modules/personnel'
+import {leftServiceStatus, provinceOfUnit, unitOnDaySql} from '#modules/personnel'
 import {defineDisposalByDeletion, extractRowTexts, wipeDataAttachedToRecords} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd} from '#thai'
@@ -65,8 +65,16 @@ const selectPlansWithNames = (db: Reader) =>
     .selectAll('individualPlan')
     .select(officialNameColumns)
 
-export const listIndividualPlans = (db: Reader, ability: Ability, fiscalYear: number, from: number, limit: number) =>
+export const listIndividualPlans = (
+  db: Reader,
+  ability: Ability,
+  {fiscalYear, day}: {fiscalYear: number; day: Day},
+  from: number,
+  limit: number,
+) =>
   selectPlansWithNames(db)
+    // The plan's own `unitId` changes when the official moves.
+    .select(unitOnDaySql(day).as('unitOnDay'))
     .where('fiscalYear', '=', fiscalYear)
     .where(visible(ability, 'read', individualPlanSubject, 'individualPlan'))
     .orderBy('official.sortKey')

@@ -8,9 +8,10 @@ import {formatBaht} from '#thai'
 import {type Ctx, formGroup, loadPriorYearBacklogCard, pageHead, type Routes, show, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {listEarlierOpenCourses} from '../course/course.store.ts'
-import {courseBadge, coursePath} from '../course/course.ts'
+import {courseBadge, coursePath, coursesPath} from '../course/course.ts'
 import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
 import {developmentPlanDocumentType} from '../document/document.ts'
+import {canListFileEntries} from '../file-entries.ts'
 import {canListIndividualPlans} from '../plan/plan.ts'
 import {developmentRecordKeepingStartSource} from '../records-begin.store.ts'
 import {
@@ -28,7 +29,13 @@ import {
   findDevelopmentYear,
   loadDevelopmentFigures,
 } from './year.store.ts'
-import {developmentPath, developmentYearPath, developmentYearSubject, getFiscalYearReferenceDate} from './year.ts'
+import {
+  developmentPath,
+  developmentYearPath,
+  developmentYearSubject,
+  getFiscalYearReferenceDate,
+  trainingPath,
+} from './year.ts'
 
 const documents = {
   plan: developmentPlanLivePage,
@@ -141,6 +148,10 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
       t,
     ),
     more: [
+      {label: t('course.list.title'), href: coursesPath, icon: 'clipboard'},
+      ...(canListFileEntries(caller.ability, 'training')
+        ? [{label: t('development.training.title'), href: trainingPath, icon: 'clipboard'}]
+        : []),
       ...Object.keys(documents).map(printed),
       ...(readsDuty ? [{label: t('development.items'), href: dutyPath(duty.id), icon: 'clipboard'}] : []),
     ],

@@ -31,6 +31,7 @@ declare module '#core' {
 export const developmentEditorRoles = ['hr-head', 'hr-officer'] as const
 export const developmentYearSubject = 'DevelopmentYear'
 export const developmentPath = '/duties/development'
+export const trainingPath = `${developmentPath}/training`
 export const developmentYearPath = (fiscalYear: number, page = ''): string =>
   `${developmentPath}${page}?year=${fiscalYear}`
 

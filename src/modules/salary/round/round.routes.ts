@@ -1,10 +1,10 @@
-import {canSome, type Deps} from '#core'
+import type {Deps} from '#core'
 import {invalidField} from '#lib'
 import {listScreeningCommittees} from '#modules/performance'
 import {listOfficialIdsAndNames} from '#modules/personnel'
 import {loadTimeline} from '#services/history'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {endOfTime} from '#thai'
 import {
   type Ctx,
@@ -23,6 +23,7 @@ import {buildFieldError} from '#web/fields'
 import {twoDecimalNumberField} from '../hundredths-field.ts'
 import {hundredPercentInBasisPoints} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
+import {salaryIncreaseList} from '../line/line.list.ts'
 import {buildSalaryScoreImportLayout, maxSalaryScoreRows} from '../line/scores.ts'
 import {proposeRatesForAllPools} from '../pool/pool.actions.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
@@ -38,12 +39,12 @@ import {
   roundWithdrawal,
   setRoundConditions,
 } from './round.actions.ts'
+import {salaryRoundList} from './round.list.ts'
 import {roundPage} from './round.page.ts'
 import {requireSalaryProvince, salaryRoundEntity} from './round.store.ts'
 import {
   isEmployeeRound,
   listStartableSalaryRounds,
-  roundBadge,
   roundCrumbs,
   roundName,
   roundOptionValue,
@@ -62,27 +63,8 @@ const statementFields = {
 }
 
 export function roundListRoutes(router: Routes, deps: Deps): void {
-  const canEditRounds = (ability: Ctx['state']['caller']['ability']) => canSome(ability, 'edit', 'SalaryRound')
-  const list = defineSimpleListPage(deps, {
-    path: roundsPath,
-    messages: 'salaryRound',
-    lead: 'salaryRound.lead',
-    allows: (ability) => canSome(ability, 'read', 'SalaryRound'),
-    async items({ability, t}) {
-      const rows = await salaryRoundEntity
-        .all(deps.db, ability)
-        .orderBy('effectiveOn', 'desc')
-        .orderBy('staffKind')
-        .execute()
-      return rows.map((row) => ({href: roundPath(row.id), name: roundName(row, t), badge: roundBadge(row, t)}))
-    },
-    columns: [{label: 'salaryRound.field.state', of: ({badge}) => badge}],
-    add: {path: roundPath('new'), label: 'salaryRound.form.begin.title', allows: canEditRounds},
-    place: ({ability, t}) => ({
-      otherAdd: canEditRounds(ability) ? {label: t('salaryTable.many'), href: salaryTablesPath} : null,
-    }),
-  })
-  listRoutes(router, deps, list)
+  serveList(router, deps, salaryRoundList)
+  serveList(router, deps, salaryIncreaseList)
   formGroup(router, deps, {messages: 'salaryRound', above: (_, t) => [roundsCrumb(t)]})('begin', {
     path: roundPath('new'),
     load: (ctx: Ctx) => requireSalaryProvince(deps.db, ctx.state.caller.ability),

@@ -7,7 +7,8 @@ import type {RoundState, SalaryRoundTable} from '../tables.ts'
 export const roundsPath = '/personnel/salary-rounds'
 export const roundPath = (id: string): string => `${roundsPath}/${id}`
 export const poolPath = (roundId: string, id: string): string => `${roundPath(roundId)}/pools/${id}`
-export const salaryLinePath = (id: string): string => `${roundsPath}/results/${id}`
+export const salaryLinesPath = `${roundsPath}/results`
+export const salaryLinePath = (id: string): string => `${salaryLinesPath}/${id}`
 export const roundPublicationPrintPath = (id: string): string => `${roundPath(id)}/publication/print`
 export const amendmentsPath = `${roundsPath}/amendments`
 export const exportLettersJobName = 'salary.export-letters'

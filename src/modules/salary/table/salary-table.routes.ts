@@ -1,8 +1,8 @@
-import {canSome, type Deps, type Tx} from '#core'
+import type {Deps, Tx} from '#core'
 import {invalidField, type Message, type Problem} from '#lib'
 import {checkSalaryPlausibility, lockProvince} from '#modules/personnel'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
-import {endOfTime, formatDay} from '#thai'
+import {serveList} from '#services/lists'
+import {endOfTime} from '#thai'
 import {
   type Ctx,
   createRecordByIdLoader,
@@ -17,6 +17,7 @@ import {buildFieldError} from '#web/fields'
 import {requireSalaryProvince} from '../round/round.store.ts'
 import {roundPath, roundsCrumb, salaryTablesPath} from '../round/round.ts'
 import type {SalaryScaleTable} from '../tables.ts'
+import {salaryTableList} from './salary-table.list.ts'
 import {findSalaryTableOn, salaryTables} from './salary-table.store.ts'
 import {defaultSalaryBases, parseSalaryBases, payGroups, type SalaryBasesAndCeilings} from './salary-table.ts'
 
@@ -121,30 +122,7 @@ async function buildGridModel(_: object, {page}: FormViewContext) {
 }
 
 export function salaryTableRoutes(router: Routes, deps: Deps): void {
-  const list = defineSimpleListPage(deps, {
-    path: salaryTablesPath,
-    messages: 'salaryTable',
-    lead: 'salaryTable.lead',
-    todo: 'salaryTable.todo',
-    above: (t) => [roundsCrumb(t)],
-    allows: (ability) => canSome(ability, 'edit', 'SalaryTable'),
-    async items({ability, lang}) {
-      const rows = await salaryTables.all(deps.db, ability).orderBy('validFrom', 'desc').execute()
-      return rows.map(({id, validFrom, source, recordedByName}) => ({
-        href: `${salaryTablesPath}/${id}`,
-        name: formatDay(validFrom, lang, 'long'),
-        source,
-        recordedByName,
-      }))
-    },
-    head: 'salaryTable.field.validFrom',
-    columns: [
-      {label: 'salaryTable.field.source', of: ({source}) => source},
-      {label: 'salaryTable.confirmedBy', of: ({recordedByName}) => recordedByName},
-    ],
-    add: {path: `${salaryTablesPath}/new`, label: 'salaryTable.form.add.title', allows: () => true},
-  })
-  listRoutes(router, deps, list)
+  serveList(router, deps, salaryTableList)
   const form = formGroup(router, deps, {
     messages: 'salaryTable',
     above: (_, t) => [roundsCrumb(t), {label: t('salaryTable.many'), href: salaryTablesPath}],

@@ -2,6 +2,8 @@ import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
 const keeps: RouteAccess = ['hr-head', 'hr-officer']
 const names: RouteAccess = [...keeps, 'agency-clerk', 'unit-head']
+const exportsFiles: RouteAccess = [...keeps, 'agency-clerk']
+const readsCareers: RouteAccess = [...exportsFiles, 'governor', 'deputy-governor', 'head-of-office']
 const withoutFile: TestAccountName[] = [
   'deputy-governor',
   'centre-head',
@@ -43,6 +45,12 @@ export function buildDevelopmentRouteAccess(officials: readonly TestAccountName[
   return {
     ...Object.fromEntries(both),
     'GET /duties/development': staff,
+    'GET /duties/development/courses': staff,
+    'GET /duties/development/courses/export.xlsx': keeps,
+    'GET /duties/development/training': readsCareers,
+    'GET /duties/development/training/export.xlsx': exportsFiles,
+    'GET /duties/decorations/awarded': readsCareers,
+    'GET /duties/decorations/awarded/export.xlsx': exportsFiles,
     'GET /duties/development/documents/:id': keeps,
     'GET /duties/development/documents/:id/print': keeps,
     'GET /duties/decorations/import': keeps,

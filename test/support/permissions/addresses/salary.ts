@@ -10,6 +10,8 @@ const forms = (...paths: string[]) =>
 /** Returns who may open each route of salary rounds. `officials` are the accounts linked to a personnel file. */
 export const buildSalaryRouteAccess = (officials: TestAccountName[]): Record<string, RouteAccess> => ({
   [`GET ${rounds}`]: reads,
+  [`GET ${rounds}/results`]: reads,
+  [`GET ${rounds}/results/export.xlsx`]: keeps,
   [`GET ${rounds}/tables`]: keeps,
   [`GET ${rounds}/:id`]: [...reads, 'member'],
   [`GET ${rounds}/:id/pools/:pool`]: [...reads, 'member'],

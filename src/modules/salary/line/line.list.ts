@@ -1,0 +1,95 @@
+// The salary increases in force, with a row for each official and round.
+import {canSome, type Translate} from '#core'
+import {agencyColumn, nameColumn, type UnitDirectory, unitDirectory} from '#modules/personnel'
+import {defineList, type ListColumn, pageByOffset, translatedCodes} from '#services/lists'
+import {formatDay, fullName} from '#thai'
+import {choiceFilter, readFilters} from '#web/fields'
+import {roundsCrumb, salaryLinePath, salaryLinesPath} from '../round/round.ts'
+import {eligibilityVerdicts} from '../tables.ts'
+import {listOrderedLines, listOrderedRoundDates, type OrderedLine} from './list.store.ts'
+
+function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<OrderedLine>[] {
+  const money = (name: 'salary' | 'raised' | 'specialPay'): ListColumn<OrderedLine> => ({
+    name,
+    label: t(`salaryLine.field.${name}`),
+    kind: 'money',
+    value: (row) => row[name],
+  })
+  return [
+    {...nameColumn<OrderedLine>(t), text: fullName, width: 'wide'},
+    agencyColumn<OrderedLine>(directory, (row) => row.unitId, t),
+    {name: 'effectiveOn', label: t('salaryRound.field.effectiveOn'), kind: 'day', value: (row) => row.effectiveOn},
+    {name: 'staffKind', label: t('salaryRound.field.staffKind'), value: (row) => row.staffKind},
+    {name: 'pool', label: t('salaryLine.field.poolId'), value: (row) => row.pool},
+    {
+      name: 'verdict',
+      label: t('salaryLine.field.verdict'),
+      value: (row) => row.verdict,
+      ...translatedCodes(eligibilityVerdicts, 'salaryLine.verdict', t),
+    },
+    {name: 'grade', label: t('salaryLine.field.grade'), value: (row) => row.grade},
+    money('salary'),
+    {
+      name: 'percent',
+      label: t('salaryLine.field.percent'),
+      kind: 'number',
+      value: ({percent}) => percent && percent / 100,
+      sortOnly: true,
+      averagedOnly: true,
+      bands: [1, 2, 3, 4, 5],
+    },
+    {...money('raised'), summed: true},
+    {...money('specialPay'), summed: true},
+    {
+      name: 'cost',
+      label: t('salaryLine.list.cost'),
+      kind: 'money',
+      value: ({raised, specialPay}) => (raised === null ? null : raised + (specialPay ?? 0)),
+    },
+    {
+      name: 'retires',
+      label: t('salaryLine.field.retires'),
+      value: (row) => t(row.retires ? 'layout.yes' : 'layout.no'),
+    },
+  ]
+}
+
+export const salaryIncreaseList = defineList<OrderedLine>({
+  path: salaryLinesPath,
+  title: 'salaryLine.list.title',
+  allows: (ability) => canSome(ability, 'inspect', 'SalaryLine'),
+  isGrouped: true,
+  exports: {allows: (ability) => canSome(ability, 'edit', 'SalaryRound')},
+  area: 'people',
+  reports: [
+    {
+      title: 'salaryLine.reports.cost',
+      query: {countBy: 'agency', measure: 'sum:cost'},
+      keywords: 'ขึ้นเงินเดือน เลื่อนขั้น วงเงิน งบประมาณ raise pay budget',
+    },
+  ],
+  async open({deps: {db}, ability, query, lang, t}) {
+    const days = await listOrderedRoundDates(db, ability)
+    const {round = days[0] ?? 'all'} = readFilters(query, {round: choiceFilter([...days, 'all'])})
+    const day = round === 'all' ? null : round
+    const read = (offset: number, limit: number) => listOrderedLines(db, ability, day, offset, limit)
+    const options = days.map((value) => ({value, label: formatDay(value, lang, 'short')}))
+    return {
+      ...(day && {title: t('salaryLine.list.titleOn', {day})}),
+      columns: buildColumns(await unitDirectory(db, day ?? undefined), t),
+      shown: ['name', 'agency', 'effectiveOn', 'grade', 'percent', 'raised', 'specialPay'],
+      ...pageByOffset(read),
+      href: ({id}) => salaryLinePath(id),
+      filters: () => [
+        {
+          name: 'round',
+          label: 'salaryRound.field.round',
+          options: [...options, {value: 'all', label: t('list.all')}],
+          blank: 'salaryLine.list.latest',
+        },
+      ],
+      notes: [...(day ? [t('salaryLine.list.titleOn', {day})] : []), t('salaryLine.list.note')],
+      page: () => ({above: [roundsCrumb(t)], empty: {why: t('salaryLine.list.none')}}),
+    }
+  },
+})
