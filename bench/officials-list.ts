@@ -22,7 +22,7 @@ async function lastPage(port: number, cookie: string): Promise<string> {
     const answer = await fetch(`http://127.0.0.1:${port}${pages.at(-1)}`, {
       headers: {cookie, accept: 'application/json'},
     })
-    const {next} = (await answer.json()) as {next: string | null}
+    const {next} = ((await answer.json()) as {pager: {next: string | null}}).pager
     if (next === null) return pages.at(-2) ?? first
     pages.push(next)
   }

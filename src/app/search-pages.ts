@@ -57,7 +57,6 @@ const personnel = [
     ['/personnel/officials/probations', 'personnel.probation.many', 'ทดลองงาน ทดลองราชการ'],
     ['/personnel/officials/contracts', 'entry.kind.contract.title', 'ต่อสัญญา'],
     ['/personnel/officials', 'personnel.official.list.title', 'ก.พ.7 แฟ้มประวัติ รายชื่อข้าราชการ'],
-    ['/personnel/statistics', 'staffStatistics.title'],
     ['/personnel/establishment', 'establishment.title', 'อัตราว่าง ตำแหน่งว่าง กรอบอัตรากำลัง vacancies vacant'],
   ),
   pagesFor(may('create', 'Official'), ['/personnel/officials/new', 'official.new.title', 'เพิ่มข้าราชการ']),

@@ -219,17 +219,13 @@ test.serial('retirements in the fiscal years 2570 to 2574 are listed and can be 
   const hr = await as('hr')
   await hr.goto('/personnel/officials/retirements')
   await hr.getByRole('link', {name: 'ตัวกรอง'}).click()
-  await hr.locator('select[name=to]').waitFor({state: 'attached'})
-  await chooseYear(hr, 'to', '2574')
-  await hr
-    .locator('main form', {has: hr.locator('select[name=to]')})
-    .locator('button[type=submit]')
-    .first()
-    .click()
-  await hr.waitForURL(/to=2574/)
-  const names = await hr.locator('table.officials tbody th a').allInnerTexts()
+  await hr.locator('select[name="date.period"]').selectOption('next5FiscalYears')
+  await hr.locator('select[name="date.column"]').selectOption('lastDay')
+  await hr.getByRole('button', {name: 'ใช้ตัวกรอง'}).click()
+  await hr.waitForURL(/next5FiscalYears/)
+  const names = await hr.locator('main tbody th a').allInnerTexts()
   t.deepEqual(names, ['นายเกษียณ ใจดี', 'นายปีถัดไป ใจดี', 'นายสุดท้าย ใจดี'])
-  const days = await hr.locator('table.officials tbody td:nth-child(5)').allInnerTexts()
+  const days = (await hr.locator('main tbody td:nth-child(5)').allInnerTexts()).map((text) => text.split('\n')[0])
   t.deepEqual(days, ['1 ต.ค. 2570', '1 ต.ค. 2571', '1 ต.ค. 2574'])
   const [file] = await Promise.all([hr.waitForEvent('download'), hr.getByRole('link', {name: /Excel/}).click()])
   t.regex(file.suggestedFilename(), /\.xlsx$/)
@@ -274,14 +270,3 @@ for (const {kind, who, typed, day, shows} of singleOrders)
       t.true((await hr.locator('main').innerText()).includes(shows))
     },
   )
-
-/** Selects a year in a filter, using the search box that replaces the select when there are many options. */
-async function chooseYear(page: Page, name: string, year: string): Promise<void> {
-  const select = page.locator(`select[name=${name}]`)
-  if (await select.isVisible()) return void (await select.selectOption(year))
-  await select.locator('xpath=ancestor::*[contains(@class, "field")][1]//input[@role="combobox"]').fill(year)
-  await page
-    .getByRole('option', {name: new RegExp(year)})
-    .first()
-    .click()
-}

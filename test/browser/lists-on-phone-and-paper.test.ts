@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {rosterColumnNames} from '#modules/personnel/roster/columns.ts'
+import {fileColumnNames} from '#modules/personnel/roster/columns.ts'
 import {sortableListCases} from '../support/pages/arranged-lists.ts'
 import {findHorizontalOverflow} from './checks.ts'
 import {officeScreen, smallPhoneScreen} from './content-first.ts'
@@ -40,7 +40,7 @@ test.serial('every list has one button for its controls on a phone, and fits on 
 
 test.serial('the staff list fits on a printed sheet with any number of columns, and as counts', async (t) => {
   const page = await house().as('hr-head', smallPhoneScreen)
-  const queries = [6, 11, 99].map((count) => `columns=${rosterColumnNames.slice(0, count)}`)
+  const queries = [6, 11, 99].map((count) => `columns=${fileColumnNames.slice(0, count)}`)
   for (const query of [...queries, 'sort=-salary', 'countBy=agency,level', 'countBy=agency,sex']) {
     await page.goto(`/personnel/officials?${query}`)
     t.deepEqual(await findHorizontalOverflow(page), [], query)

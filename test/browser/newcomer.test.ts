@@ -39,7 +39,7 @@ test.serial(
     await fillAndSubmit(page, {outcome: 'approve', signedOn: '15/1/2570', number: '12'}, 'คำสั่ง.pdf')
     await runJobs(house().deps)
     await page.goto('/personnel/officials/probations')
-    t.regex(await page.locator('main').innerText(), /มาใหม่ ตั้งใจ.*นักวิชาการเงินและบัญชีปฏิบัติการ.*15 ม\.ค\. 2570/s)
+    t.regex(await page.locator('main').innerText(), /มาใหม่ ตั้งใจ.*นักวิชาการเงินและบัญชี.*ปฏิบัติการ.*15 ม\.ค\. 2570/s)
     t.is(forms.length, 3)
   },
 )

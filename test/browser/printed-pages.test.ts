@@ -55,7 +55,7 @@ onPaper('the totals of a table that is longer than a sheet are printed once, aft
   const rows = '<tr><td>row</td><td>1</td></tr>'.repeat(120)
   for (const address of ['/personnel/officials?countBy=agency,level', '/personnel/officials/retirements']) {
     await page.goto(address)
-    for (const name of ['list', 'list list-counts', 'years-table']) {
+    for (const name of ['list', 'list list-counts']) {
       const table = `<table class="${name}"><tbody>${rows}</tbody><tfoot><tr><th>total</th><td>120</td></tr></tfoot></table>`
       const sheets = await printed(page, table)
       t.true(sheets.length > 1)

@@ -9,10 +9,10 @@ test.serial('an agency HR clerk sees only the officials of their own agency', as
   const page = await as('agency-clerk')
   await page.goto('/personnel/officials')
   await page.getByText('บุคลากรที่ยังรับราชการ 10 คน').waitFor()
-  const places = await page.locator('tbody tr td:nth-of-type(3)').allInnerTexts()
+  const places = await page.locator('tbody tr td:nth-of-type(4)').allInnerTexts()
   t.true(places.length === 10 && places.every((place) => place.includes('สำนักงานคลังจังหวัดมุกดาหาร')))
   await typeOfficialSearch(page, 'ปาริชาติ')
-  await page.getByText('ไม่พบบุคลากรตามที่ค้นหา').waitFor()
+  await page.locator('.empty-why').waitFor()
 
   const other = await deps.db
     .selectFrom('official')

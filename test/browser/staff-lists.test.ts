@@ -2,7 +2,7 @@ import test from 'ava'
 import {buildTestPdf} from '../support/formats/pdf.ts'
 import {findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
-import {clickMenuEntry, mainHeading, openPersonnelFile, openTab, pictureSize, textboxByLabel} from './user-actions.ts'
+import {mainHeading, openPersonnelFile, openTab, pictureSize} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 
@@ -52,23 +52,14 @@ test.serial('several documents can be attached to a personnel file at once and v
   t.deepEqual(await findPageProblems(page, 'th'), [])
 })
 
-test.serial(
-  'a bar of the staff statistics opens its list of officials, which can be saved under a name with an extra column',
-  async (t) => {
-    const page = await house().as('hr-officer')
-    await page.goto('/')
-    await clickMenuEntry(page, '/personnel/officials')
-    await page.locator('main summary', {hasText: 'เพิ่มเติม'}).first().click()
-    await page.getByRole('link', {name: 'สถิติบุคลากร'}).click()
-    await page.getByRole('link', {name: '55–59 ปี'}).click()
-    await page.locator('main summary', {hasText: 'เพิ่มเติม'}).first().click()
-    await page.getByRole('link', {name: 'เลือกคอลัมน์และตัวกรอง'}).click()
-    await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
-    await textboxByLabel(page, 'บันทึกเป็นชื่อ').fill('ใกล้เกษียณ')
-    await page.getByRole('button', {name: 'แสดงบัญชี'}).click()
-    await page.getByText('บันทึกบัญชีรายชื่อ “ใกล้เกษียณ” แล้ว').waitFor()
-    t.is(await page.getByRole('columnheader', {name: 'เงินเดือน'}).count(), 1)
-    const ages = await page.locator('td[data-label="อายุ (ปี)"]').allInnerTexts()
-    t.true(ages.length > 0 && ages.every((age) => /^5[5-9]$/.test(age)))
-  },
-)
+test.serial('a figure of the staff list opens its officials, to whom the filter control adds a column', async (t) => {
+  const page = await house().as('hr-officer')
+  await page.goto('/personnel/officials?countBy=age:band')
+  await page.getByRole('link', {name: '55–59'}).first().click()
+  await page.getByRole('link', {name: 'ตัวกรอง'}).first().click()
+  await page.locator('[name="show.age"]').dispatchEvent('click')
+  await page.getByRole('button', {name: 'ใช้ตัวกรอง'}).click()
+  await page.getByRole('columnheader', {name: 'อายุ (ปี)'}).waitFor()
+  const ages = await page.locator('td[data-label="อายุ (ปี)"]').allInnerTexts()
+  t.true(ages.length > 0 && ages.every((age) => /^5[5-9]$/.test(age)))
+})

@@ -18,10 +18,10 @@ test.serial('without JavaScript a user can sign in, search, filter and correct a
   await page.getByRole('button', {name: 'ค้นหา'}).click()
   t.is(await page.locator('tbody tr').count(), 5)
   await page.getByRole('link', {name: 'ตัวกรอง'}).click()
-  await page.getByLabel('ประเภทบุคลากร').selectOption('พนักงานราชการ')
+  await page.locator('select[name=kind]').selectOption('พนักงานราชการ')
   await page.getByRole('button', {name: 'ใช้ตัวกรอง'}).click()
   t.is(await page.locator('tbody tr').count(), 1)
-  await page.getByRole('link', {name: 'นำตัวกรอง พนักงานราชการ ออก'}).click()
+  await page.getByRole('link', {name: 'นำตัวกรอง ประเภทบุคลากร · พนักงานราชการ ออก'}).click()
   t.is(await page.locator('tbody tr').count(), 5)
 
   await page.getByRole('link', {name: 'นางปาริชาติ เชื้อราชดี'}).click()

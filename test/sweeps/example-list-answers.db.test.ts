@@ -25,8 +25,8 @@ test('a closed finding says after how many days it was closed', async (t) => {
 
 test('the count by last training names the never trained as the list does', async (t) => {
   const {client} = await signIn(t, 'hr-head')
-  const {text} = await client.get('/personnel/officials?columns=lastTrainedOn&countBy=lastTrainedOn')
-  t.true(text.slice(text.indexOf('list-counts')).includes(thai('roster.neverTrained')))
+  const {summary} = (await client.getJson('/personnel/officials?countBy=lastTrainedOn')).json()
+  t.is(summary.lines.at(-1).label, thai('roster.neverTrained'))
 })
 
 test('the example’s findings have categories, and nobody entered the service as a director', async (t) => {

@@ -89,6 +89,6 @@ onceOf(test)('a filter that changes the rows of a list changes its printout and 
       break
     }
   t.deepEqual(faults, [])
-  t.true(checked.has('/personnel/officials/retirements/print'))
+  t.true(checked.has('/personnel/officials/retirements/export.xlsx'))
   t.true(checked.size > 20, [...checked].join(' '))
 })

@@ -87,7 +87,7 @@ onceOf(test)(
         break
       }
     t.deepEqual(faults, [])
-    t.true(refusedDownloads.has('/personnel/officials/export.csv'))
+    t.true(refusedDownloads.has('/personnel/officials/export.xlsx'))
     t.true(refusedDownloads.size > 20, [...refusedDownloads].join(' '))
   },
 )

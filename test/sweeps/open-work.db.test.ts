@@ -43,7 +43,7 @@ test('only the current year’s pages link to unfinished work from earlier years
     const {text} = await client.get(path)
     t.true(text.includes('id="earlier"'), path)
     t.deepEqual(await listHtmlValidationErrors(text), [], path)
-    t.is((await read(name, `${path}?${path.endsWith('retirements') ? 'from=2573' : 'year=2570'}`)).earlier, null, path)
+    t.is((await read(name, `${path}?${path.endsWith('retirements') ? 'year=2573' : 'year=2570'}`)).earlier, null, path)
   }
 })
 

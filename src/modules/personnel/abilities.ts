@@ -69,6 +69,7 @@ export const fileDocumentsPermissionField = 'documents'
 /** The kind of job that writes a long export. */
 export const exportOfficialsJob = 'personnel.export-officials'
 export const exportRosterJob = 'personnel.export-roster'
+export const exportMovementsJob = 'personnel.export-movements'
 
 type FieldGroup = keyof typeof fieldGroups
 
@@ -123,7 +124,10 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow(['read', 'create', 'correct', 'export', 'reveal'], 'Official', within(...personnelRegisterRoles))
     allow('read', 'FormerFile', within(...personnelRegisterRoles))
     allow(['read', 'edit'], 'TableAnswer', {area: 'personnel', ...within(...personnelRegisterRoles)})
-    allow('read', 'Export', {accountId: actor.accountId, kind: {$in: [exportOfficialsJob, exportRosterJob]}})
+    allow('read', 'Export', {
+      accountId: actor.accountId,
+      kind: {$in: [exportOfficialsJob, exportRosterJob, exportMovementsJob]},
+    })
     allow('setPhone', 'Unit', {id: {$in: units(...personnelRegisterRoles)}})
     allow(['read', 'answer'], 'CorrectionRequest', within(...personnelRegisterRoles))
   }

@@ -2,10 +2,10 @@
 
 import type {Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {createExportJob} from '#services/exports'
+import {createExportJob, createListExportJob} from '#services/exports'
 import {skipUnderLegalHold} from '#services/jobs'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
-import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
+import {abilities, exportMovementsJob, exportOfficialsJob, exportRosterJob} from './abilities.ts'
 import {certificateAbilities, certificateRecord} from './certificate/certificate.record.ts'
 import {loadOwnDeparture, ownDepartureAbilities} from './departure/own-departure.ts'
 import {documents} from './documents.ts'
@@ -62,8 +62,6 @@ import {personnelRecordKinds, unitRecord} from './records.ts'
 import {personnelRecordsStartDateSource} from './records-begin.store.ts'
 import {registerInvariants} from './register.invariants.ts'
 import {rebuildPersonnelSearchKeys} from './renew-keys.ts'
-import {rosterSheet} from './roster/roster.export.ts'
-
 import {scopes} from './scopes.ts'
 import {taskSources} from './task-sources.ts'
 import {createUnitImportHandler} from './unit/unit-seed.actions.ts'
@@ -278,7 +276,8 @@ export const personnel: Module = {
     [importJobs.reverse]: jobs.reverse,
     [importJobs.forget]: skipUnderLegalHold(jobs.forget),
     [exportOfficialsJob]: createExportJob(officialsSheet),
-    [exportRosterJob]: createExportJob(rosterSheet),
+    [exportRosterJob]: createListExportJob(async () => (await import('./roster/roster.list.ts')).staffList),
+    [exportMovementsJob]: createListExportJob(async () => (await import('./movement/movement.list.ts')).movementList),
     'personnel.renew-keys': rebuildPersonnelSearchKeys,
     'personnel.take-effect': applyDueChangesNightly,
     [handoverJob]: runNightlyHandoverJob,

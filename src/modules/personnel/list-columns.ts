@@ -1,11 +1,13 @@
 // The columns that several lists of people and posts share for sorting and counting.
-import type {Translate} from '#core'
-import type {ListColumn} from '#services/lists'
+import {type Ability, canSome, type Translate} from '#core'
+import {type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import {fullName} from '#thai'
 import {formatPositionLevel} from './official/official.ts'
+import {type OrderState, orderPath} from './order/order.ts'
 import {rankedPositionLevels} from './position/position-level.ts'
 import type {UnitDirectory} from './unit/unit-directory.ts'
 
-type Named = {firstName: string; surname: string}
+type Named = {title: string; firstName: string; surname: string}
 
 /** The names of the position levels, lowest first. */
 export const rankedLevelNames = rankedPositionLevels.map(([type, level]) => formatPositionLevel(type, level) ?? level)
@@ -15,6 +17,7 @@ export const nameColumn = <Row extends Named>(t: Translate): ListColumn<Row> => 
   name: 'name',
   label: t('personnel.official.name'),
   value: ({firstName, surname}) => `${firstName} ${surname}`,
+  text: fullName,
   sortOnly: true,
 })
 
@@ -64,3 +67,22 @@ export const unitColumn = <Row>(
   width: 'wide',
   isSelfExplanatory: true,
 })
+
+const pendingStates: OrderState[] = ['draft', 'proposed', 'approved', 'in-force']
+
+/** The column of the order that is under way for each official. Those who may not read orders get none. */
+export function pendingOrderColumn<Row extends {order?: {orderId: string; state: OrderState} | undefined}>(
+  ability: Ability,
+  label: string,
+  t: Translate,
+): ListColumn<Row>[] {
+  const column: ListColumn<Row> = {
+    name: 'order',
+    label,
+    value: ({order}) => order?.state ?? notApplicable,
+    ...translatedCodes(pendingStates, 'order.state', t),
+    notApplicableLabel: t('personnel.retirement.noOrder'),
+    href: ({order}) => (order ? orderPath(order.orderId) : null),
+  }
+  return canSome(ability, 'read', 'Order') ? [column] : []
+}

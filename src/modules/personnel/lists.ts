@@ -1,14 +1,26 @@
 import type {List} from '#services/lists'
 import {certificateList} from './certificate/certificate.list.ts'
+import {contractList} from './contract/contract.list.ts'
 import {leaveList} from './leave/leave.list.ts'
 import {leaveTotalList} from './leave/totals.list.ts'
 import {leaveYearList} from './leave/year.list.ts'
 import {comparisonList} from './liaison/comparison.list.ts'
 import {commissionLetterList} from './liaison/letter.list.ts'
+import {movementList} from './movement/movement.list.ts'
 import {orderList} from './order/order.list.ts'
 import {positionList} from './position/position.list.ts'
+import {probationList} from './probation/probation.list.ts'
+import {retirementList} from './retirement/retirements.list.ts'
+import {staffList} from './roster/roster.list.ts'
+import {staffDirectoryList} from './staff-directory/staff-directory.list.ts'
 
 export const lists: List[] = [
+  staffList,
+  movementList,
+  retirementList,
+  contractList,
+  probationList,
+  staffDirectoryList,
   leaveYearList,
   leaveList,
   leaveTotalList,

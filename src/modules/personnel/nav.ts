@@ -10,14 +10,14 @@ import {ordersPath} from './order/order.ts'
 import {correctionRequestsPath} from './owner/correction-request.ts'
 import {establishmentPath} from './position/establishment.ts'
 import {positionsPath} from './position/position.ts'
-import {canListOfficials, rosterPath, staffStatisticsPath} from './roster/roster.ts'
+import {canListOfficials} from './roster/roster.ts'
 import {canReadStaffDirectory, staffDirectoryPath} from './staff-directory/staff-directory.ts'
 
 export const nav: NavEntry[] = [
   {
     label: 'personnel.official.list.title',
     href: '/personnel/officials',
-    under: [certificatesPath, correctionRequestsPath, importsPath, rosterPath, staffStatisticsPath],
+    under: [certificatesPath, correctionRequestsPath, importsPath],
     group: 'people',
     order: 1,
     shows: (ability, actor) => canListOfficials(ability) || actor.kind !== 'account',

@@ -1,7 +1,6 @@
 import {serveList} from '#services/lists'
 import type {PageRouteRegistrar} from '#web'
 import {certificateRoutes} from './certificate/certificate.routes.ts'
-import {contractRoutes} from './contract/contract.routes.ts'
 import {duplicateRoutes} from './duplicate/duplicate.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
 import {handoverRoutes} from './handover/handover.routes.ts'
@@ -24,12 +23,9 @@ import {positionRoutes} from './position/position.routes.ts'
 import {positionFillRoutes} from './position/position-fill.routes.ts'
 import {positionImportRoutes} from './position/position-import.routes.ts'
 import {probationEvaluationRoutes} from './probation/evaluation.routes.ts'
-import {probationRoutes} from './probation/probation.routes.ts'
 import {unstartedProbationRoutes} from './probation/unstarted.routes.ts'
 import {personnelRecordRoutes} from './record/official-record.routes.ts'
 import {retirementRoutes} from './retirement/retirements.routes.ts'
-import {rosterRoutes} from './roster/roster.routes.ts'
-import {staffStatisticsRoutes} from './roster/statistics.routes.ts'
 import {staffDirectoryRoutes} from './staff-directory/staff-directory.routes.ts'
 import {unitRoutes} from './unit/unit.routes.ts'
 
@@ -37,11 +33,7 @@ import {unitRoutes} from './unit/unit.routes.ts'
 export const routes: PageRouteRegistrar = (router, deps) => {
   officialRoutes(router, deps)
   retirementRoutes(router, deps)
-  rosterRoutes(router, deps)
-  staffStatisticsRoutes(router, deps)
   staffDirectoryRoutes(router, deps)
-  contractRoutes(router, deps)
-  probationRoutes(router, deps)
   unstartedProbationRoutes(router, deps)
   probationEvaluationRoutes(router, deps)
   importRoutes(router, deps)

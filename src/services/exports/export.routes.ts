@@ -18,6 +18,8 @@ import type {ExportPayload} from './export-job.ts'
 type ExportDefinition = {
   /** The path of the list. Its files are at `<list>/export.xlsx`, the form for long ones at `<list>/export`. */
   list: string
+  /** Takes the place of `list` in those two addresses, if the list has a workbook of its own there. */
+  under?: string
   /** The name of the list, as a message key. */
   title: string
   forms: readonly [ExportFileFormat, ...ExportFileFormat[]]
@@ -34,7 +36,8 @@ type ExportDefinition = {
  * a background job.
  */
 export function exportRoutes(router: Routes, deps: Deps, of: ExportDefinition): void {
-  for (const form of of.forms) router.get(`${of.list}/export.${form}`, (ctx) => sendFile(ctx, deps, of, form))
+  for (const form of of.forms)
+    router.get(`${of.under ?? of.list}/export.${form}`, (ctx) => sendFile(ctx, deps, of, form))
   jobForm(router, deps, of)
 }
 
@@ -54,7 +57,7 @@ export function listExportRoutes(router: Routes, deps: Deps, list: List): void {
 async function sendFile(
   ctx: Ctx,
   deps: Deps,
-  {list, sheetOf}: ExportDefinition,
+  {list, under = list, sheetOf}: ExportDefinition,
   form: ExportFileFormat,
 ): Promise<void> {
   const {caller, lang} = ctx.state
@@ -62,7 +65,7 @@ async function sendFile(
   const taken = await exportSheetFile(deps, caller, sheet, {form, most: maxDirectExportRows})
   if (!taken) {
     ctx.status = 303
-    ctx.redirect(`${list}/export?${new URLSearchParams({form, list: ctx.querystring})}`)
+    ctx.redirect(`${under}/export?${new URLSearchParams({form, list: ctx.querystring})}`)
     return
   }
   const {bytes} = taken
@@ -77,13 +80,13 @@ const maxQueryLength = 4000
  * Registers the page that starts a background export. Its hidden field `list` holds the query string of the list as it
  * was displayed.
  */
-function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}: ExportDefinition): void {
+function jobForm(router: Routes, deps: Deps, {list, under = list, title, forms, job, sheetOf}: ExportDefinition): void {
   const fields = {
     form: field.hidden(z.enum(forms).catch(forms[0])),
     list: field.hidden(z.string().max(maxQueryLength).default('')),
   }
   formGroup(router, deps, {messages: 'export', keyOf: () => 'export'})('plan', {
-    path: `${list}/export`,
+    path: `${under}/export`,
     // The export permission is checked here, so that the user gets an immediate error instead of a failed job.
     async load(ctx) {
       const {caller, lang, body} = ctx.state

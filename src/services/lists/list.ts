@@ -163,7 +163,7 @@ export type List<Row = unknown, Parent = unknown> = {
   /** The heading under which the page of reports offers the list, its reports and the views that people save. */
   area?: (typeof reportAreas)[number]
   reports?: readonly Report[]
-  /** A template that fills the slots `above`, `below`, `tools` or `status` and ends by calling `lists/page`. */
+  /** A template that fills the slots `above`, `below`, `tools`, `searchForm` or `status` and ends by calling `lists/page`. */
   view?: string
   /** The number of rows on a page; 50 if omitted. */
   pageSize?: number

@@ -46,7 +46,7 @@ test('an official who moves out is shown as serving elsewhere in the file, lists
     [{status: elsewhere}],
     'as other modules show him',
   )
-  const listed = (query: string) => page(`/personnel/officials?${encodeURI(query)}`)
+  const listed = (query: string) => page(`/personnel/officials?columns=status&${encodeURI(query)}`)
   t.like(await listed(`status=${elsewhere}`), {total: 1, items: [{status: elsewhere}]})
   t.like(await listed('asOf=2026-12-01&status=all'), {items: [{status: elsewhere}]})
   t.like(await listed(`status=${left}`), {total: 0})

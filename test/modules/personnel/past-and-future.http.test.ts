@@ -12,8 +12,8 @@ import {withdrawDatedRow} from '#modules/personnel/official/dated-withdrawal.act
 import {officialsSheet} from '#modules/personnel/official/list/list.export.ts'
 import {addPositions} from '#modules/personnel/position/position.actions.ts'
 import {buildNewPositionRow} from '#modules/personnel/position/position.ts'
-import {rosterSheet} from '#modules/personnel/roster/roster.export.ts'
-import {exportSheetFile} from '#services/lists'
+import {staffList} from '#modules/personnel/roster/roster.list.ts'
+import {createListSheetLoader, exportSheetFile} from '#services/lists'
 import {consoleCaller} from '../../support/console.ts'
 import {insertTestLeave, setUpOfficeForLeaveTests} from '../../support/modules/personnel/leave.ts'
 import {newOfficialInput, postOfficialCorrection} from '../../support/modules/personnel/official-form.ts'
@@ -23,6 +23,7 @@ import {readReportLines} from '../../support/pages/report-lines.ts'
 import {createTestPerson} from '../../support/people.ts'
 
 const treasuryName = 'สำนักงานคลังจังหวัดมุกดาหาร'
+const rosterSheet = createListSheetLoader(staffList)
 const healthName = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 
 async function setUp(t: ExecutionContext) {
@@ -84,7 +85,7 @@ test('an agency keeps its own time of an official who has moved, and sees nothin
     t.is((await clerk.get(`/personnel/${path}`)).status, 404)
   for (const path of ['leave/officials?year=2569', 'leave/totals/2026-04-01', 'officials?asOf=30/9/2569'])
     t.deepEqual(await ids(newClerk, path), [stranger], path)
-  for (const client of [clerk, newClerk]) t.is((await read(client, 'statistics?asOf=30/9/2569')).total, 1)
+  for (const client of [clerk, newClerk]) t.is((await read(client, 'officials?asOf=30/9/2569&countBy=agency')).total, 1)
   t.deepEqual(await ids(clerk, 'officials?asOf=30/9/2569'), [])
   t.true((await clerk.get('/personnel/officials?asOf=30/9/2569')).text.includes(`ได้แก่ ${items[0].name}`))
 })
@@ -131,8 +132,8 @@ test('an official with a future entry date is in no count of staff, and fills no
     list: (await read('/personnel/officials?status=in-service')).total,
     rows: (await read('/personnel/officials?status=in-service')).items.length,
     atWork: (await read(`/personnel/officials?status=${encodeURI('ปฏิบัติราชการ')}`)).items.length,
-    exported: (await readReportLines(hr, '/personnel/officials/export.xlsx?status=in-service')).length - 1,
-    statistics: (await read('/personnel/statistics')).total,
+    exported: (await readReportLines(hr, '/personnel/officials/workbook/export.xlsx?status=in-service')).length - 1,
+    table: (await read('/personnel/officials?countBy=kind')).total,
     directory: (await read('/personnel/directory')).items.length,
     chart: (await read('/personnel/directory/chart')).provinces[0].count,
     leave: (await read('/personnel/leave/officials')).items.length,
@@ -185,7 +186,7 @@ test('a past staff list shows the staff category of its date, until the change i
   const categories = () =>
     Array.fromAsync(['2026-11-30', '2026-12-01'], async (day) => {
       const {items} = await read(`/personnel/officials?asOf=${day}`)
-      const listed = items.find((item: {id: string}) => item.id === id).personnelType
+      const listed = items.find((item: {id: string}) => item.id === id).kind
       t.like(await loadOfficialPositionsOnDate(deps.db, [id], day), [{personnelType: listed}])
       t.regex(
         (await hr.getJson(`/personnel/officials?asOf=${day}&kind=${encodeURIComponent(listed)}`)).text,

@@ -139,7 +139,7 @@ test('no token can access accounts, tokens, signatures, dockets or encrypted dat
   const closed = `GET /, GET /account/tokens, POST /account/tokens, GET /api/tokens, GET /accounts, POST /accounts,
     POST /sign-in, POST /report, GET /trail, GET /files/:id, GET /settings, GET /integrity/cases, GET /INTEGRITY/cases,
     POST /decisions/:id/signature, POST /audit/engagements/:id/papers/:id/Signature/, POST /agreements/:id/signature,
-    POST /personnel/officials/:id/revelation, GET /personnel/officials/export.csv, GET /personnel/officials/%65xport.xlsx,
+    POST /personnel/officials/:id/revelation, GET /personnel/officials/workbook/export.csv, GET /personnel/officials/%65xport.xlsx,
     POST /damrongtham/matters/:id/reveal, POST /damrongtham/matters, GET /duties/privacy/requests/:id/copy`
   t.is((await program.get(officials)).status, 200)
   const routes = (await allRoutes(deps)).map(({method, path}) =>

@@ -14,12 +14,6 @@ const further = (account: string, ...paths: string[]) => paths.map((path) => ({a
 export const sortableListCases: ArrangedList[] = [
   ...main(
     'hr-head',
-    // The test groups a list by each of its columns in turn, and the staff list has many. Filter it to one staff
-    // category to limit the work.
-    `/personnel/officials?${new URLSearchParams({status: 'in-service', kind: 'พนักงานราชการ'})}`,
-    '/personnel/officials/retirements',
-    '/personnel/officials/contracts',
-    '/personnel/officials/probations',
     '/integrity/cases',
     '/integrity/complaints',
     '/integrity/gifts',

@@ -32,7 +32,8 @@ const listOwnAgency = [
   'GET /personnel/leave/totals/:half/import/example.xlsx',
   'GET /personnel/leave/totals/:half/statement',
   'POST /appraisal/waiting/export',
-  'POST /personnel/lists/export',
+  'POST /personnel/officials/movements/export',
+  'POST /personnel/officials/workbook/export',
   'POST /personnel/officials/export',
 ]
 

@@ -1,4 +1,5 @@
 import type {ExpectedReports} from './expected.ts'
 import {expectedHrReports} from './personnel-hr.ts'
+import {expectedStaffReports} from './personnel-staff.ts'
 
-export const expectedReports: ExpectedReports = {...expectedHrReports}
+export const expectedReports: ExpectedReports = {...expectedStaffReports, ...expectedHrReports}

@@ -27,7 +27,7 @@ export const importTestExpectations: Record<string, Facts> = {
   comparison: {
     titles: ofRows,
     exports: {
-      '/personnel/officials/export.xlsx':
+      '/personnel/officials/workbook/export.xlsx':
         'nationalId title firstName surname birthDate enteredOn personnelType positionNumber positionTitle positionType positionLevel unit group salary positionSince education status',
     },
   },

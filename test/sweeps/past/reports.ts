@@ -71,11 +71,8 @@ const auditor = {reader: 'chief-auditor'}
 export const periodReports: Record<string, PeriodReport> = {
   ...all(
     {...hr, queries: atYearEnd},
-    '/personnel/officials/export.xlsx',
-    '/personnel/officials/export.csv',
-    '/personnel/lists/export.xlsx',
-    '/personnel/statistics',
-    '/personnel/statistics/export.xlsx',
+    '/personnel/officials/workbook/export.xlsx',
+    '/personnel/officials/workbook/export.csv',
   ),
   '/personnel/officials': {
     ...hr,
@@ -84,6 +81,13 @@ export const periodReports: Record<string, PeriodReport> = {
       `asOf=${closedYearEnd}&countBy=agency`,
       `asOf=${closedYearEnd}&columns=agency,unit,level,status`,
     ],
+  },
+  '/personnel/officials/export.xlsx': {
+    ...hr,
+    queries: () =>
+      ['columns=agency,unit,level,status,age,service,salary', 'countBy=age:band,sex'].map(
+        (query) => `asOf=${closedYearEnd}&${query}`,
+      ),
   },
   '/personnel/units': {...hr, queries: () => [`on=${closedYearEnd}`]},
   ...all(hr, '/personnel/orders', '/personnel/orders/export.xlsx'),
@@ -279,8 +283,8 @@ export const agencyReports = [
   `/personnel/leave/officials?year=${closedYear}&countBy=agency`,
   `/personnel/leave/officials/export.xlsx?year=${closedYear}`,
   '/personnel/leave/totals/2026-10-01',
-  `/personnel/statistics?asOf=${closedYearEnd}`,
-  `/personnel/statistics/export.xlsx?asOf=${closedYearEnd}`,
+  `/personnel/officials?asOf=${closedYearEnd}&countBy=kind`,
+  `/personnel/officials/export.xlsx?asOf=${closedYearEnd}&countBy=kind`,
 ]
 
 /** Lists of today's people, with their readers. Each page says that it is about today. */
@@ -305,14 +309,17 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /audit/quality/external-assessments/received-report /audit/risk/(basis|carry|conclusion|correction|grid)
     /audit/sampling/(bound|size) /audit/universe/duties /damrongtham/outside/columns /damrongtham/reports/sending
     /duties/measures/result /duties/privacy/(requests/objection|requests/own|restore) /personnel/leave/count
-    /personnel/leave/totals/:half/statement /personnel/lists/choice /personnel/positions/from-officials
+    /personnel/leave/totals/:half/statement /personnel/positions/from-officials
     /personnel/salary-rounds/:id/letters/parts`),
   'The running of the program, which counts no people or offices.': anyOf(`
     /(accounts?|api|help|settings|health|jobs|files|seals|sign-on|search|tables|line|start|documents|traffic)(/.*)?`),
   'It leads to an address that is read here.': anyOf('/personnel/officials/own'),
   'The export of a list of today’s people.': anyOf('/personnel/(positions|establishment)/export.xlsx'),
+  'It spans all years, and so names the agencies as they are called today.': anyOf(
+    '/personnel/officials/movements(/export.xlsx)?',
+  ),
   'It looks ahead from today.': anyOf(`
-    /personnel/officials/(retirements|contracts|probations)(/export.xlsx|/print|/notice)?
+    /personnel/officials/(retirements|contracts|probations)(/export.xlsx|/notice)?
     /compliance/forecast /duties/calendar /audit/schedule/proposal /new-year`),
   'The unsigned draft says whom to ask about open breaches. Its figures are read in the workbook.': anyOf(
     '/compliance/years/:year/statement/print',

@@ -184,7 +184,7 @@ export async function createSoakWorkloads(
   }
 
   async function jobs() {
-    const job = await exporter.save('/personnel/officials/export', {form: 'csv'})
+    const job = await exporter.save('/personnel/officials/workbook/export', {form: 'csv'})
     if (!job) return
     await exporter.read(job)
     const events = db.selectFrom('event').select('id').where('requestId', '=', idIn(job))

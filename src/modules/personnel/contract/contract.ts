@@ -25,6 +25,3 @@ export const readContractFilter = (query: OfficialListParams): ContractFilter =>
   tab: readFilters(query, {tab: choiceFilter(contractTabs)}).tab ?? 'due',
   unit: (query.unit ?? '').slice(0, 26),
 })
-
-export const contractFilterToParams = ({tab, unit}: ContractFilter, without = ''): [string, string][] =>
-  Object.entries({tab: tab === 'due' ? '' : tab, unit}).filter(([name, value]) => value !== '' && name !== without)

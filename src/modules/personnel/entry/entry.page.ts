@@ -72,8 +72,6 @@ export function entriesPage({row, kind, entries, files, keeps, ordered, today}: 
     lead: t(`entry.kind.${kind.name}.lead`),
     items,
     removed: removed.map((each) => buildSupersededView(kind, each, locale)).reverse(),
-    next: null,
-    total: items.length,
     add: keeps && (kind.of === undefined || kind.of === row.personnelType) ? `${path}/new` : null,
     empty: {
       why: t('entry.none', {what: title}),

@@ -1,8 +1,7 @@
 import {type Deps, recordReadAccess, type Translate, type Tx} from '#core'
 import {idPattern, notFound} from '#lib'
 import {listFileViewsByRecord, toWithheldFileView} from '#services/files'
-import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, getPageViewerContext, type Routes, translatorFor} from '#web'
+import {type Ctx, field, formGroup, getPageViewerContext, type Routes, show, translatorFor} from '#web'
 import {recordPersonnelFileView} from '../official/file/index.ts'
 import {officialPath} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
@@ -85,7 +84,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     return answers
   }
 
-  listRoutes(router, deps, {path: base, view: 'personnel/entry/index', page: (ctx) => loadEntriesPage(ctx, deps)})
+  router.get(base, async (ctx) => show(ctx, deps, 'personnel/entry/index', await loadEntriesPage(ctx, deps)))
   form('new', {
     path: `${base}/new`,
     postTo: base,

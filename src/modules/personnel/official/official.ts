@@ -4,6 +4,8 @@ import {cleanText} from '#thai'
 export const officialsPath = '/personnel/officials'
 /** The path that redirects users to their own personnel file. */
 export const ownPersonnelFilePath = `${officialsPath}/own`
+/** The prefix of the downloads of the personnel workbook, which can be imported again. */
+export const personnelWorkbookPath = `${officialsPath}/workbook`
 /** The address of an official's file. */
 export const officialPath = (id: string): string => `${officialsPath}/${id}`
 

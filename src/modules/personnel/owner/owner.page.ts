@@ -103,8 +103,6 @@ export const correctionRequestsPage = (items: Items, t: Translate) => ({
   ...pageHead(t('entry.owner.inbox')),
   lead: t('entry.owner.inboxLead'),
   items,
-  next: null,
-  total: items.length,
   empty: {why: t('entry.owner.noRequests'), todo: null, action: null},
 })
 

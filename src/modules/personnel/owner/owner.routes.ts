@@ -2,7 +2,6 @@ import {can, canSome, type Deps, recordReadAccess} from '#core'
 import {forbidden, notFound, orNotFound, type Problem, pluckIds} from '#lib'
 import {loadRolesEverGranted} from '#services/accounts'
 import {listFileViewsByRecord} from '#services/files'
-import {listRoutes} from '#services/lists'
 import {type Day, fullName} from '#thai'
 import {
   type Ctx,
@@ -174,11 +173,9 @@ export function fileOwnerRoutes(router: Routes, deps: Deps): void {
     redirect: (_, {id}) => ownerPath(id),
   })
   correctionRequestRoutes(router, deps)
-  listRoutes(router, deps, {
-    path: correctionRequestsPath,
-    view: 'personnel/owner/index',
-    page: (ctx) => loadInbox(ctx, deps),
-  })
+  router.get(correctionRequestsPath, async (ctx) =>
+    show(ctx, deps, 'personnel/owner/index', await loadInbox(ctx, deps)),
+  )
   form('reopening', {
     path: `${correctionRequestsPath}/:id/reopening`,
     load: (ctx: Ctx) => requestToAnswer(ctx, deps),

@@ -26,15 +26,12 @@ export const evaluationStages = ['initial', 'extension', 'second-extension'] as 
 export const probationTabs = ['all', 'overdue', 'coming', 'evaluated'] as const
 export type ProbationTab = (typeof probationTabs)[number]
 
-export type ProbationFilter = {tab: ProbationTab; unit: string}
+type ProbationFilter = {tab: ProbationTab; unit: string}
 
 export const readProbationFilter = (query: OfficialListParams): ProbationFilter => ({
   tab: readFilters(query, {tab: choiceFilter(probationTabs)}).tab ?? 'all',
   unit: (query.unit ?? '').slice(0, 26),
 })
-
-export const probationFilterToParams = ({tab, unit}: ProbationFilter, without = ''): [string, string][] =>
-  Object.entries({tab: tab === 'all' ? '' : tab, unit}).filter(([name, value]) => value !== '' && name !== without)
 
 /**
  * The parameters for probation due dates. `all` holds the legal rule on completing the evaluations, and `firstMonths`

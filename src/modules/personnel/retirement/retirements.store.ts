@@ -1,4 +1,4 @@
-import {type RawBuilder, sql} from 'kysely'
+import {sql} from 'kysely'
 import {
   type Ability,
   cached,
@@ -15,8 +15,8 @@ import type {DateCursor} from '../date-cursor.ts'
 import {loadServiceTimelines} from '../departure/departure.store.ts'
 import {findReachedRetirementDate} from '../departure/departure.ts'
 import {leftServiceStatus} from '../official/official-status.ts'
-import {activeOrderStates, isDepartureAction, orderActions} from '../order/order.ts'
-import type {RetirementBreakdown, RetirementDateRange, RetirementFilterName} from './retirement-filter.ts'
+import {activeOrderStates, isDepartureAction, type OrderState, orderActions} from '../order/order.ts'
+import type {RetirementDateRange, RetirementFilterName} from './retirement-filter.ts'
 
 /**
  * The query of the retirement list. A null `units` means all units. `may` selects the officials whom the user may read,
@@ -77,31 +77,6 @@ export const listUnrecordedRetirements = cached(async (db: Reader, today: Day) =
     return dueOn ? {...row, dueOn} : []
   })
 })
-
-const breakdownSql: Record<RetirementBreakdown, RawBuilder<string | null>> = {
-  kind: sql`personnel_type`,
-  rank: sql`case when position_type is null then null else concat(position_type, ' ', coalesce(position_level, '')) end`,
-  unit: sql`unit_id`,
-}
-
-/**
- * Counts retirements by date and by the breakdown `by`. `thing` is the staff category, level or unit, or null if
- * unknown.
- */
-export async function countRetirementsByBreakdown(
-  db: Reader,
-  ability: Ability,
-  query: RetirementQuery,
-  by: RetirementBreakdown,
-): Promise<{retiresOn: Day; thing: string | null; count: number}[]> {
-  const rows = await runQueryWithCache(
-    db,
-    selectRetiring(db, ability, query)
-      .select(({fn}) => ['retiresOn', breakdownSql[by].as('thing'), fn.countAll<number>().as('count')])
-      .groupBy(['retiresOn', breakdownSql[by]]),
-  )
-  return rows.map(({retiresOn, thing, count}) => ({retiresOn: retiresOn ?? '', thing, count: Number(count)}))
-}
 
 export type Retirement = Awaited<ReturnType<typeof listRetirements>>[number]
 
@@ -167,11 +142,12 @@ const selectDepartureLines = (db: Reader, ability: Ability) =>
     )
     .where(visible(ability, 'read', 'Order', 'personnelOrder'))
 
-/** The order by which each of these officials will leave; an issued one rather than a draft. */
-export async function findPendingDepartureOrders(db: Reader, ability: Ability, officialIds: string[]) {
+export type DepartureOrder = {orderId: string; number: string | null; numberYear: number | null; state: OrderState}
+
+/** Loads the order by which each official will leave; an issued one rather than a draft. */
+export async function loadPendingDepartureOrders(db: Reader, ability: Ability): Promise<Map<string, DepartureOrder>> {
   const rows = await selectDepartureLines(db, ability)
-    .select(['line.officialId', 'personnelOrder.id', 'number', 'numberYear', 'state'])
-    .where('line.officialId', 'in', ['', ...officialIds])
+    .select(['line.officialId', 'line.orderId', 'number', 'numberYear', 'state'])
     .orderBy('issued')
     .orderBy('personnelOrder.id')
     .execute()

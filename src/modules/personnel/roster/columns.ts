@@ -1,11 +1,12 @@
-// The columns of a roster: who may read each, and its value for an official on a day.
-import {type Ability, isPermittedInNamedUnit, type Translate} from '#core'
-import {type ColumnValue, hiddenValue} from '#services/lists'
+// The columns that come from the personnel files: who may read each, what it needs, and its value on a day.
+import {type Ability, buildFieldPermissionCheck, isPermittedInNamedUnit} from '#core'
+import {type ColumnValue, hiddenValue, notApplicable} from '#services/lists'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {formatHighestEducation, getHighestEducationLevel} from '../entry/education.ts'
 import type {PersonnelEntry} from '../entry/entry.ts'
-import {civilServant, formatPositionLevel} from '../official/official.ts'
-import {isDepartedStatus} from '../official/official-status.ts'
+import type {ServiceChange} from '../movement/movement.ts'
+import {resolveOfficialScope} from '../official/list/list.ts'
+import {isDepartedStatus, notAppointedStatus} from '../official/official-status.ts'
 import {resolveOfficialSex} from '../official/sex.ts'
 import {
   adjustStartForServiceBreaks,
@@ -16,42 +17,37 @@ import {
   type ServiceBreak,
 } from '../official/tenure/index.ts'
 import {retirementFiscalYear} from '../retirement/retirement-filter.ts'
-import type {UnitDirectory} from '../unit/unit-directory.ts'
 import type {RosterPosting, RosterRow} from './roster.store.ts'
 
-export type RosterDetails = Record<'nationalId' | 'positionSince' | 'phone' | 'email', string | null> & {
-  salary: number | null
-}
+export type RosterValue = ColumnValue | typeof notApplicable
 
-/** The additional data needed to calculate roster cells for a batch of officials, as of the roster's date. */
+/** The further data from which the values of a batch of officials are calculated, as of the roster's date. */
 export type RosterCellContext = {
   day: Day
-  directory: UnitDirectory
-  may(row: RosterRow, field: string): boolean
+  may(row: Pick<RosterRow, 'id' | 'unitToday'>, field: string): boolean
   degrees(row: RosterRow): readonly Pick<PersonnelEntry, 'details'>[]
   breaks(row: RosterRow): readonly ServiceBreak[]
-  details(row: RosterRow): RosterDetails | null
+  /** The departure from which the official has not returned, unless its date is not recorded. */
+  departure(row: RosterRow): ServiceChange | null
+  reason(row: RosterRow, departure: ServiceChange): ColumnValue
   lastTrainedOn(row: RosterRow): Day | null
   postings(row: RosterRow): readonly RosterPosting[]
+  nationalId(row: RosterRow): string | null
 }
 
-/**
- * A roster column. `field` is the official's field that the user must be allowed to read, and `needs` names the extra
- * data to load.
- */
 type Column = {
+  /** The official's field that the reader must be allowed to read. */
   field: string
-  needs?: 'degrees' | 'breaks' | 'details' | 'trainings' | 'postings'
-  as?: 'day' | 'number' | 'money'
-  of(row: RosterRow, facts: RosterCellContext): string | number | null
+  /** The fields of the row that `of` uses. Only these are read from the database. */
+  reads: readonly (keyof RosterRow)[]
+  needs?: 'degrees' | 'statuses' | 'trainings' | 'postings'
+  of(row: RosterRow, facts: RosterCellContext): RosterValue
 }
 
-const ofRow = (field: keyof RosterRow): Column => ({field, of: (row) => row[field]})
-
-const ofDetails = (field: keyof RosterDetails): Column => ({
+const ofRow = (field: 'birthDate' | 'enteredOn' | 'positionSince' | 'phone' | 'email'): Column => ({
   field,
-  needs: 'details',
-  of: (row, {details}) => details(row)?.[field] ?? null,
+  reads: [field],
+  of: (row) => row[field],
 })
 
 const yearsBetween = (from: Day, to: Day): number => Math.max(0, Math.floor(monthsBetween(from, to) / 12))
@@ -99,14 +95,6 @@ function degreesOf(row: RosterRow, {degrees}: RosterCellContext): string | null 
   return [...new Set([...names, row.education])].filter(Boolean).join(', ') || null
 }
 
-/** The level value for staff other than civil servants, who have no level. It distinguishes them from missing data. */
-export const notApplicablePositionLevel = 'none'
-
-function levelOf({personnelType, positionType, positionLevel}: RosterRow): string | null {
-  if (positionLevel !== null) return formatPositionLevel(positionType, positionLevel)
-  return personnelType === civilServant ? null : notApplicablePositionLevel
-}
-
 /** A posting that is still pending counts only if the roster, for a future date, already shows its level. */
 function levelSinceOf(row: RosterRow, {postings}: RosterCellContext): Day | null {
   if (row.positionLevel === null) return null
@@ -114,65 +102,70 @@ function levelSinceOf(row: RosterRow, {postings}: RosterCellContext): Day | null
   return findLevelSince(inForce, row)
 }
 
+const ofRetirement = (of: Column['of']): Column => ({
+  field: 'retiresOn',
+  reads: ['retiresOn', 'enteredOn', 'status'],
+  needs: 'statuses',
+  of,
+})
+
+function ofDeparture(
+  field: string,
+  of: (...read: [RosterRow, ServiceChange, RosterCellContext]) => RosterValue,
+): Column {
+  const readValue: Column['of'] = (row, facts) => {
+    if (!isDepartedStatus(row.status) || row.status === notAppointedStatus) return notApplicable
+    const departure = facts.departure(row)
+    return departure && of(row, departure, facts)
+  }
+  return {...ofRetirement(readValue), field}
+}
+
+const ofEducation = (of: Column['of']): Column => ({field: 'education', reads: ['education'], needs: 'degrees', of})
+
 const declared = {
-  positionTitle: ofRow('positionTitle'),
-  level: {field: 'positionLevel', of: levelOf},
-  positionNumber: ofRow('positionNumber'),
-  agency: {field: 'unitId', of: (row, {directory}) => directory.get(row.unitId ?? '')?.officeId ?? null},
-  unit: ofRow('unitId'),
-  kind: ofRow('personnelType'),
-  status: ofRow('status'),
-  sex: {field: 'sex', of: resolveOfficialSex},
-  birthDate: {...ofRow('birthDate'), as: 'day'},
-  age: {field: 'retiresOn', as: 'number', of: ageOf},
-  enteredOn: {...ofRow('enteredOn'), as: 'day'},
-  service: {field: 'enteredOn', needs: 'breaks', as: 'number', of: serviceOf},
-  positionSince: {...ofDetails('positionSince'), as: 'day'},
-  levelSince: {field: 'positionSince', needs: 'postings', as: 'day', of: levelSinceOf},
-  retiresOn: {field: 'retiresOn', needs: 'breaks', as: 'day', of: retirementOf},
-  lastDay: {field: 'retiresOn', needs: 'breaks', as: 'day', of: lastDayOf},
-  retirementYear: {field: 'retiresOn', needs: 'breaks', of: retirementYearOf},
-  educationLevel: {
-    field: 'education',
-    needs: 'degrees',
-    of: (row, {degrees}) => getHighestEducationLevel(row.education, degrees(row)),
-  },
-  education: {
-    field: 'education',
-    needs: 'degrees',
-    of: (row, {degrees}) => formatHighestEducation(row.education, degrees(row)),
-  },
-  degrees: {field: 'education', needs: 'degrees', of: degreesOf},
-  lastTrainedOn: {field: 'training', needs: 'trainings', as: 'day', of: (row, {lastTrainedOn}) => lastTrainedOn(row)},
-  phone: ofDetails('phone'),
-  email: ofDetails('email'),
-  salary: {...ofDetails('salary'), as: 'money'},
-  nationalId: ofDetails('nationalId'),
+  sex: {field: 'sex', reads: ['sex', 'title'], of: resolveOfficialSex},
+  birthDate: ofRow('birthDate'),
+  age: {field: 'retiresOn', reads: ['birthDate'], of: ageOf},
+  enteredOn: ofRow('enteredOn'),
+  service: {field: 'enteredOn', reads: ['enteredOn'], needs: 'statuses', of: serviceOf},
+  positionSince: ofRow('positionSince'),
+  levelSince: {field: 'positionSince', reads: ['positionType', 'positionLevel'], needs: 'postings', of: levelSinceOf},
+  retiresOn: ofRetirement(retirementOf),
+  lastDay: ofRetirement(lastDayOf),
+  retirementYear: ofRetirement(retirementYearOf),
+  leftOn: ofDeparture('status', (_, {day}) => day),
+  leavingReason: ofDeparture('retiresOn', (row, departure, {reason}) => reason(row, departure)),
+  educationLevel: ofEducation((row, {degrees}) => getHighestEducationLevel(row.education, degrees(row))),
+  education: ofEducation((row, {degrees}) => formatHighestEducation(row.education, degrees(row))),
+  degrees: ofEducation(degreesOf),
+  lastTrainedOn: {field: 'training', reads: [], needs: 'trainings', of: (row, {lastTrainedOn}) => lastTrainedOn(row)},
+  phone: ofRow('phone'),
+  email: ofRow('email'),
+  salary: {field: 'salary', reads: ['salary'], of: ({salary}) => (salary === null ? null : Number(salary))},
+  nationalId: {field: 'nationalId', reads: ['nationalIdSealed'], of: (row, {nationalId}) => nationalId(row)},
 } satisfies Record<string, Column>
 
-export type RosterColumnName = keyof typeof declared
-export const rosterColumns: Record<RosterColumnName, Column> = declared
-export const rosterColumnNames = Object.keys(rosterColumns) as RosterColumnName[]
+export type FileColumnName = keyof typeof declared
+export const fileColumns: Record<FileColumnName, Column> = declared
+export const fileColumnNames = Object.keys(fileColumns) as FileColumnName[]
 
-export const readRosterCell = (name: RosterColumnName, row: RosterRow, facts: RosterCellContext): ColumnValue =>
-  facts.may(row, rosterColumns[name].field) ? rosterColumns[name].of(row, facts) : hiddenValue
+/** The other columns say who holds which position. Every reader sees them, and reading them is not logged. */
+export const isFileColumn = (name: string): name is FileColumnName => Object.hasOwn(fileColumns, name)
 
-/** Whether the user may read a roster column in at least one unit. Each row is still checked individually. */
-export const canReadRosterColumn = (ability: Ability, name: RosterColumnName): boolean =>
-  isPermittedInNamedUnit(ability, 'read', 'Official', rosterColumns[name].field)
+export const readRosterCell = (name: FileColumnName, row: RosterRow, facts: RosterCellContext): RosterValue =>
+  facts.may(row, fileColumns[name].field) ? fileColumns[name].of(row, facts) : hiddenValue
 
-/** Formats a roster value other than a date or an amount. */
-export function formatRosterValue(
-  name: RosterColumnName,
-  value: ColumnValue,
-  directory: UnitDirectory,
-  t: Translate,
-): string {
-  if (value === hiddenValue) return t('list.hiddenValue')
-  if (value === null) return t(name === 'lastTrainedOn' ? 'roster.neverTrained' : 'roster.unrecorded')
-  if (name === 'agency' || name === 'unit') return directory.get(String(value))?.name ?? t('roster.unrecorded')
-  if (name === 'level' && value === notApplicablePositionLevel) return t('roster.noLevel')
-  if (name === 'retirementYear') return t('date.fy', {year: value})
-  if (name !== 'educationLevel') return String(value)
-  return t(value === 'other' ? 'roster.otherEducation' : `entry.value.educationLevel.${value}`)
+/** Whether the user may read a column in at least one unit. Each row is still checked individually. */
+export const canReadRosterColumn = (ability: Ability, name: FileColumnName): boolean =>
+  isPermittedInNamedUnit(ability, 'read', 'Official', fileColumns[name].field)
+
+/** Creates a check of field permissions. They differ only by unit and for the user's own file, so each is checked once. */
+export function createFieldCheck(ability: Ability): RosterCellContext['may'] {
+  const {own} = resolveOfficialScope(ability, 'read')
+  const known = new Map<string, Map<string, boolean>>()
+  return ({id, unitToday: unitId}, field) =>
+    known
+      .getOrInsertComputed(id === own ? id : unitId, () => new Map())
+      .getOrInsertComputed(field, () => buildFieldPermissionCheck(ability, 'read', 'Official', {id, unitId})(field))
 }

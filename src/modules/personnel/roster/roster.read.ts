@@ -1,210 +1,258 @@
-// Reads the officials of a roster in batches, so that a large roster neither exhausts memory nor blocks other requests.
-
-import {type Ability, buildFieldPermissionCheck, cached, type Deps, yieldToEventLoop} from '#core'
+// Reads the officials of a roster in batches, so that a large roster does not block other requests.
+import {type Ability, cached, type Deps, yieldToEventLoop} from '#core'
 import {pluckIds, readJson} from '#lib'
-import type {ColumnValue} from '#services/lists'
-import {type Day, fullName} from '#thai'
-import {buildPastOfficialListQuery, chooseOfficialListStrategy} from '../official/list/list.read.ts'
+import {hiddenValue} from '#services/lists'
+import {type Day, readNationalId} from '#thai'
+import {createDegreeMatcher} from '../entry/degree-search.ts'
+import type {AsOfAndKnownDates} from '../entry/entry.ts'
+import {loadOrderedReasons, loadStatusesOfLeavers} from '../movement/movement.store.ts'
+import {findMovementReason, listServiceChanges} from '../movement/movement.ts'
+import {
+  buildPastOfficialListQuery,
+  chooseOfficialListStrategy,
+  loadOfficialListPage,
+  withPastNames,
+} from '../official/list/list.read.ts'
 import {applyFilterToOfficialScope, parseOfficialListFilter, resolveOfficialScope} from '../official/list/list.ts'
-import {loadFormerNameParts} from '../official/moment/moment.names.ts'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {loadTransfersSince} from '../official/moment/moment.transfers.store.ts'
 import {tryDecryptNationalId} from '../official/official-row.ts'
-import {allStatusesFilterValue, isDepartedStatus} from '../official/official-status.ts'
-import type {OfficialListCursor} from '../official/search/index.ts'
-import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../official/study-leave.store.ts'
+import {atWorkStatus, inServiceStatusFilterValue, studyLeaveStatus} from '../official/official-status.ts'
+import {type OfficialListCursor, officialListColumns} from '../official/search/index.ts'
+import {listFutureEntrants} from '../official/staff.store.ts'
+import {loadOfficialsOnStudyLeave} from '../official/study-leave.store.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
 import {applyExpectedOrders} from '../order/ordered-future.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
-  buildRosterFilters,
-  parseRosterStaffListFilter,
-  type RosterOptionsInput,
-  unrecordedFilterValue,
-} from './choice.ts'
-import {
+  createFieldCheck,
+  type FileColumnName,
+  fileColumns,
+  isFileColumn,
   type RosterCellContext,
-  type RosterColumnName,
-  type RosterDetails,
+  type RosterValue,
   readRosterCell,
-  rosterColumns,
 } from './columns.ts'
+import {listFileFilterColumns, type RosterFilter} from './roster.filter.ts'
 import {
   loadDegreesOnDate,
   loadLastTrainingDays,
   loadPostingsUpToDate,
   loadRosterBatch,
-  loadStatusHistoryOfLeavers,
+  loadStoredFields,
   type RosterQuery,
   type RosterRow,
   rosterBatchSize,
-  selectRosterDetails,
 } from './roster.store.ts'
 
-/**
- * `count` needs the permission to read. For a past date it also yields those who have since moved out of the user's
- * units, so its rows must be shown only as totals.
- */
-type RosterAction = 'read' | 'export' | 'count'
+/** `values` has the file columns that were asked for. `entersOn` is set if the entry date is still to come. */
+export type StaffRow = RosterRow & {values?: Partial<Record<FileColumnName, RosterValue>>; entersOn?: Day}
 
-export type Roster = Awaited<ReturnType<typeof createRosterLoader>>
-
-/**
- * Creates the loader for a staff roster. The roster covers the units in which the user has the `action` permission. The
- * user's own personnel file is included only if it belongs to one of those units.
- */
-export async function createRosterLoader(
-  deps: Deps,
-  ability: Ability,
-  action: RosterAction,
-  choice: RosterOptionsInput,
-  today = deps.clock.today(),
-) {
-  const day = choice.asOf ?? today
-  const asOf = day === today ? null : day
-  const directory = await unitDirectory(deps.db, asOf ?? undefined)
-  const may = fieldsReadable(ability)
-  const filters = buildRosterFilters(choice)
-  const filtered = filters.map(({name}) => name)
-  const scope = {...resolveOfficialScope(ability, action === 'count' ? 'read' : action), own: null}
-  const agency = choice.agency === unrecordedFilterValue ? null : choice.agency
-  const filter = choice.within
-    ? parseRosterStaffListFilter(choice.within)
-    : parseOfficialListFilter({unit: agency ?? '', kind: choice.kind ?? ''})
-
-  // A search by text matches today's position, which the former agency must not learn in this way.
-  const countsMovedOut = action === 'count' && day < today && filter.text === ''
-  const movedOut = countsMovedOut ? (await loadTransfersSince(deps.db, scope.units, day)).movedOut : []
-
-  /** Drops the new colleagues of those who moved out, and checks the fields of the latter against their former unit. */
-  function keepOwnStaff(rows: RosterRow[]): RosterRow[] {
-    if (movedOut.length === 0) return rows
-    const formerUnits = new Map(movedOut.map(({id, unitId}) => [id, unitId]))
-    const own = new Set(scope.units)
-    return rows
-      .map((row) => ({...row, unitToday: formerUnits.get(row.id) ?? row.unitToday}))
-      .filter(({unitToday}) => own.has(unitToday))
-  }
-
-  async function questionOf(): Promise<RosterQuery> {
-    if (asOf !== null) {
-      const past = await buildPastOfficialListQuery(deps.db, scope, filter, directory, asOf)
-      return {...past, units: past.units && [...new Set([...past.units, ...movedOut.map(({unitToday}) => unitToday)])]}
-    }
-    const narrowed = applyFilterToOfficialScope(scope, filter, directory)
-    return {...narrowed, ...(await chooseOfficialListStrategy(deps.db, scope, filter, narrowed)), within: null}
-  }
-
-  /**
-   * Whether an official is in service on the roster's date. For a future date, anyone who retires by then is excluded,
-   * even without an order.
-   */
-  const isInService = ({status, retiresOn}: RosterRow) =>
-    !isDepartedStatus(status) && !(day > today && retiresOn !== null && retiresOn <= day)
-
-  /**
-   * Loads the extra data, such as degrees or breaks in service, that the given roster columns need for these officials.
-   */
-  async function factsOf(rows: readonly RosterRow[], names: readonly RosterColumnName[]): Promise<RosterCellContext> {
-    const ids = pluckIds(rows)
-    const needs = new Set(ids.length > 0 ? names.map((name) => rosterColumns[name].needs) : [])
-    const degrees = needs.has('degrees') ? await loadDegreesOnDate(deps.db, ids, day) : null
-    const statuses = needs.has('breaks') ? await loadStatusHistoryOfLeavers(deps.db, ids, day) : null
-    const details = needs.has('details') ? await detailsOn(deps, ids, asOf, names.includes('nationalId')) : null
-    const trainings = needs.has('trainings') ? await loadLastTrainingDays(deps.db, ids, day) : null
-    const postings = needs.has('postings') ? await loadPostingsUpToDate(deps.db, ids, day) : null
-    return {
-      day,
-      directory,
-      may,
-      degrees: ({id}) => degrees?.get(id) ?? [],
-      breaks: ({id, enteredOn}) => listServiceBreaks(enteredOn, statuses?.get(id) ?? []),
-      details: ({id}) => details?.get(id) ?? null,
-      lastTrainedOn: ({id}) => trainings?.get(id) ?? null,
-      postings: ({id}) => postings?.get(id) ?? [],
-    }
-  }
-
-  /** Gives the officials the names that they had on the roster's date, where the user may see former names. */
-  async function withPastNames(rows: RosterRow[]): Promise<RosterRow[]> {
-    if (asOf === null) return rows
-    const names = await loadFormerNameParts(deps.db, pluckIds(rows), asOf)
-    return rows.map((row) => {
-      const name = names.get(row.id)
-      return name && may(row, 'formerNames') ? {...row, name: fullName(name)} : row
-    })
-  }
-
-  /** Yields the officials who match the filters, in batches and in name order, after the cursor. */
-  async function* batches(after: OfficialListCursor | null = null): AsyncGenerator<RosterRow[]> {
-    const question = await questionOf()
-    const studying = await loadOfficialsOnStudyLeave(deps.db, day)
-    for (let from = after; ; await yieldToEventLoop()) {
-      const read = await loadRosterBatch(deps.db, question, asOf, from)
-      const entered = choice.status === allStatusesFilterValue ? read : read.filter(({enteredOn}) => enteredOn <= day)
-      const shown = (await withPastNames(keepOwnStaff(entered))).map((row) => withStudyLeaveStatus(row, studying))
-      const rows = choice.status === null ? shown.filter(isInService) : shown
-      const facts = await factsOf(rows, filtered)
-      yield rows.filter((row) => filters.every(({name, passes}) => passes(readRosterCell(name, row, facts), row)))
-      if (read.length < rosterBatchSize) return
-      from = read.at(-1) ?? null
-    }
-  }
-
-  const unitId = [agency ?? '', ...directory.keys()].find((id) => scope.units?.includes(id) ?? directory.has(id))
-  /** Loads all rows of the staff roster, with the values of the named columns. */
-  const rowsWith = (names: readonly RosterColumnName[]): Promise<readonly RosterRowWithValues[]> =>
-    readValuedRows(deps.db, deps, ability, action, JSON.stringify({...choice, columns: []}), today, names.toSorted())
-  return {choice, day, today, directory, unitId: unitId ?? '', batches, factsOf, rowsWith}
+type FileReader = {
+  deps: Deps
+  ability: Ability
+  moment: AsOfAndKnownDates | null
+  today: Day
+  may: RosterCellContext['may']
 }
 
-export type RosterRowWithValues = RosterRow & {values: Partial<Record<RosterColumnName, ColumnValue>>}
+const none: readonly never[] = []
 
-const readValuedRows = cached(
-  async (
-    _,
-    deps: Deps,
-    ability: Ability,
-    action: RosterAction,
-    choice: string,
-    today: Day,
-    names: readonly RosterColumnName[],
-  ): Promise<RosterRowWithValues[]> => {
-    const roster = await createRosterLoader(deps, ability, action, readJson<RosterOptionsInput>(choice), today)
-    const all: RosterRowWithValues[] = []
-    for await (const rows of roster.batches()) {
-      const facts = await roster.factsOf(rows, names)
-      for (const row of rows)
-        all.push({...row, values: Object.fromEntries(names.map((name) => [name, readRosterCell(name, row, facts)]))})
-    }
-    return all
-  },
+/** Replaces the salary and the date of the position with those of another day. */
+async function applyDatedFields({db}: Deps, rows: readonly StaffRow[], names: readonly FileColumnName[], day: Day) {
+  if (!names.includes('salary') && !names.includes('positionSince')) return
+  const ids = pluckIds(rows)
+  const salaries = await loadDatedRowsInForce(db, 'officialSalary', ids, day)
+  const postings = await loadDatedRowsInForce(db, 'officialPosting', ids, day)
+  await applyExpectedOrders(db, day, salaries, postings)
+  for (const row of rows) {
+    row.salary = (salaries.get(row.id)?.salary ?? null) as number | null
+    row.positionSince = (postings.get(row.id)?.positionSince ?? null) as Day | null
+  }
+}
+
+/** Calculates the named columns into the rows of one batch, which must not be shared with another caller. */
+async function fillValues(reader: FileReader, rows: readonly StaffRow[], names: readonly FileColumnName[]) {
+  if (names.length === 0 || rows.length === 0) return
+  const {deps, ability, moment, may} = reader
+  const {db} = deps
+  const day = moment?.asOf ?? reader.today
+  const ids = pluckIds(rows)
+  const needs = new Set(names.map((name) => fileColumns[name].needs))
+  const degrees = needs.has('degrees') ? await loadDegreesOnDate(db, ids, day) : null
+  const statuses = needs.has('statuses') ? await loadStatusesOfLeavers(db, day) : null
+  const trainings = needs.has('trainings') ? await loadLastTrainingDays(db, ids, day) : null
+  const postings = needs.has('postings') ? await loadPostingsUpToDate(db, ids, day) : null
+  const ordered = names.includes('leavingReason') ? await loadOrderedReasons(db, ability) : new Map()
+  if (moment) await applyDatedFields(deps, rows, names, day)
+  const facts: RosterCellContext = {
+    day,
+    may,
+    degrees: ({id}) => degrees?.get(id) ?? none,
+    breaks: ({id, enteredOn}) => (statuses?.has(id) ? listServiceBreaks(enteredOn, statuses.get(id) ?? none) : none),
+    departure({id, enteredOn}) {
+      const last = listServiceChanges(enteredOn, statuses?.get(id) ?? none).at(-1)
+      return last?.direction === 'left' ? last : null
+    },
+    reason: (row, departure) => findMovementReason(row, departure, ordered, ability),
+    lastTrainedOn: ({id}) => trainings?.get(id) ?? null,
+    postings: ({id}) => postings?.get(id) ?? none,
+    nationalId: (row) => tryDecryptNationalId(deps.keys, row),
+  }
+  for (const row of rows) {
+    row.values = {}
+    for (const name of names) row.values[name] = readRosterCell(name, row, facts)
+  }
+}
+
+const listReadFields = (names: readonly FileColumnName[]): (keyof RosterRow)[] =>
+  names.length > 0 ? ['unitToday', ...names.flatMap((name) => fileColumns[name].reads)] : []
+
+/** Returns the rows with the values of the named file columns. */
+export async function withRosterValues(
+  request: Omit<FileReader, 'may'>,
+  rows: readonly StaffRow[],
+  columnNames: readonly string[],
+): Promise<readonly StaffRow[]> {
+  const names = columnNames.filter(isFileColumn)
+  if (names.length === 0) return rows
+  const reader = {...request, may: createFieldCheck(request.ability)}
+  const filled: StaffRow[] = []
+  for (let start = 0; start < rows.length; start += rosterBatchSize) {
+    const batch = rows.slice(start, start + rosterBatchSize)
+    const stored = await loadStoredFields(request.deps.db, pluckIds(batch), listReadFields(names))
+    const copies = batch.map((row) => ({...row, ...stored.get(row.id)}))
+    await fillValues(reader, copies, names)
+    filled.push(...copies)
+  }
+  return filled
+}
+
+/** A value that is hidden from the reader passes no filter, because a match would reveal it. */
+function createFileFilter({degree, notTrainedSince, inLevelBefore}: RosterFilter) {
+  const hasDegree = degree ? createDegreeMatcher(degree) : null
+  const isBefore = (value: RosterValue | undefined, day: Day) => value !== hiddenValue && String(value ?? '') < day
+  return ({values = {}, positionLevel}: StaffRow): boolean =>
+    (!hasDegree || (typeof values.degrees === 'string' && hasDegree(values.degrees))) &&
+    (!notTrainedSince || isBefore(values.lastTrainedOn, notTrainedSince)) &&
+    // Staff without a level have no date either, but are waiting for no promotion.
+    (!inLevelBefore || (positionLevel !== null && isBefore(values.levelSince, inLevelBefore)))
+}
+
+/** The fields that a table needs for each of the columns about positions. */
+const positionFields: Record<string, readonly (keyof RosterRow)[]> = {
+  name: ['nameWithoutTitle'],
+  positionTitle: ['positionTitle'],
+  type: ['personnelType', 'positionType'],
+  level: ['personnelType', 'positionType', 'positionLevel'],
+  positionNumber: ['positionNumber'],
+  agency: ['unitId'],
+  unit: ['unitId'],
+  kind: ['personnelType'],
+  status: ['status'],
+}
+
+export const isStudyLeaveFilter = ({indexed: {only}}: RosterFilter): boolean =>
+  only.status === atWorkStatus || only.status === studyLeaveStatus
+
+/** On a future date, those who retire by then are not in service, even without an order. */
+export const excludesRetirees = ({indexed, moment}: RosterFilter, today: Day): boolean =>
+  indexed.only.status === inServiceStatusFilterValue && (moment?.asOf ?? today) > today
+
+export type RosterRequest = {
+  filter: RosterFilter
+  action: 'read' | 'export'
+  /**
+   * Whether the rows are shown only as totals. They then lack what no column needs. For a past date, they include those
+   * who have since moved out of the reader's units.
+   */
+  isTable: boolean
+}
+
+/** Builds the query, and lists the officials of that day who have moved away and are counted nevertheless. */
+async function prepareQuery({db}: Deps, ability: Ability, {filter, action, isTable}: RosterRequest, today: Day) {
+  const {moment, indexed} = filter
+  const directory = await unitDirectory(db, moment?.asOf)
+  const scope = {...resolveOfficialScope(ability, action), own: null}
+  const {personnelType: kind, positionType: type, positionLevel: level} = indexed.only
+  // The stored status does not show study leave.
+  const status = isStudyLeaveFilter(filter) ? inServiceStatusFilterValue : indexed.only.status
+  const q = readNationalId(indexed.text).ok ? '' : indexed.text
+  const stored = parseOfficialListFilter({q, unit: indexed.unit, kind, type, level, status})
+  if (!moment) {
+    const narrowed = applyFilterToOfficialScope(scope, stored, directory)
+    const strategy = await chooseOfficialListStrategy(db, scope, stored, narrowed)
+    return {question: {...narrowed, ...strategy, within: null} satisfies RosterQuery, movedOut: [], scope}
+  }
+  // A search by text matches today's position, which the former agency must not learn in this way.
+  const countsMovedOut = isTable && moment.asOf < today && indexed.text === ''
+  const movedOut = countsMovedOut ? (await loadTransfersSince(db, scope.units, moment.asOf)).movedOut : []
+  const past = await buildPastOfficialListQuery(db, scope, stored, directory, moment.asOf)
+  const units = past.units && [...new Set([...past.units, ...movedOut.map(({unitToday}) => unitToday)])]
+  return {question: {...past, units}, movedOut, scope}
+}
+
+async function readRows(deps: Deps, ability: Ability, request: RosterRequest, columnNames: string[], today: Day) {
+  const {filter, isTable} = request
+  const {moment, indexed} = filter
+  const day = moment?.asOf ?? today
+  const {question, movedOut, scope} = await prepareQuery(deps, ability, request, today)
+  const reader = {deps, ability, moment, today, may: createFieldCheck(ability)}
+  const names = [...new Set([...columnNames.filter(isFileColumn), ...listFileFilterColumns(filter)])]
+  const byLeave = isStudyLeaveFilter(filter)
+  const byRetirement = excludesRetirees(filter, today)
+  const fields: (keyof RosterRow)[] = [
+    ...(isTable ? [] : (Object.keys(officialListColumns) as (keyof RosterRow)[])),
+    ...columnNames.flatMap((name) => positionFields[name] ?? []),
+    ...listReadFields(names),
+    ...(moment ? (['unitToday', 'retiresOn'] as const) : []),
+    ...(byLeave ? (['status'] as const) : []),
+  ]
+  const studying = await loadOfficialsOnStudyLeave(deps.db, day)
+  const entrants = new Map(moment ? [] : (await listFutureEntrants(deps.db, today)).map((it) => [it.id, it.enteredOn]))
+  const formerUnits = new Map(movedOut.map(({id, unitId}) => [id, unitId]))
+  const ownUnits = new Set(scope.units)
+  const holders = readNationalId(indexed.text).ok
+    ? pluckIds((await loadOfficialListPage(deps, ability, {q: indexed.text})).rows)
+    : null
+
+  function complete(row: StaffRow): void {
+    const entersOn = entrants.size > 0 && entrants.get(row.id)
+    if (entersOn) row.entersOn = entersOn
+    if (row.status === atWorkStatus && studying.has(row.id)) row.status = studyLeaveStatus
+    // The fields of somebody who has moved out are checked against the former unit.
+    if (formerUnits.size > 0) row.unitToday = formerUnits.get(row.id) ?? row.unitToday
+  }
+
+  const isListed = (row: StaffRow): boolean =>
+    !(row.entersOn && indexed.only.status) &&
+    !(byLeave && row.status !== indexed.only.status) &&
+    !(byRetirement && row.retiresOn !== null && row.retiresOn <= day) &&
+    (formerUnits.size === 0 || ownUnits.has(row.unitToday)) &&
+    (holders?.includes(row.id) ?? true)
+
+  const passes = createFileFilter(filter)
+  const all: StaffRow[] = []
+  for (let from: OfficialListCursor | null | undefined = null; from !== undefined; await yieldToEventLoop()) {
+    const read: StaffRow[] = await loadRosterBatch(deps.db, question, moment, fields, from)
+    read.forEach(complete)
+    const listed = read.filter(isListed)
+    await fillValues(reader, listed, names)
+    const rows = listed.filter(passes)
+    const mayKnow = (row: StaffRow) => reader.may(row, 'formerNames')
+    all.push(...(moment && !isTable ? await withPastNames(deps.db, rows, moment, mayKnow) : rows))
+    from = read[rosterBatchSize - 1]
+  }
+  return all
+}
+
+const readCachedRows = cached((_, deps: Deps, ability: Ability, request: string, names: string[], today: Day) =>
+  readRows(deps, ability, readJson<RosterRequest>(request), names, today),
 )
 
 /**
- * Creates a cached check of field permissions. They differ only by unit and for the user's own record, so each unit is
- * checked once.
+ * Reads all officials of a roster in name order, with the values of the named columns. The reader's own file is among
+ * them only if it belongs to one of the reader's units.
  */
-function fieldsReadable(ability: Ability): RosterCellContext['may'] {
-  const {own} = resolveOfficialScope(ability, 'read')
-  const known = new Map<string, Map<string, boolean>>()
-  return ({id, unitToday: unitId}, field) =>
-    known
-      .getOrInsertComputed(id === own ? id : unitId, () => new Map())
-      .getOrInsertComputed(field, () => buildFieldPermissionCheck(ability, 'read', 'Official', {id, unitId})(field))
-}
-
-async function detailsOn({db, keys}: Deps, ids: string[], asOf: Day | null, withNationalId: boolean) {
-  const salaries = asOf === null ? null : await loadDatedRowsInForce(db, 'officialSalary', ids, asOf)
-  const postings = asOf === null ? null : await loadDatedRowsInForce(db, 'officialPosting', ids, asOf)
-  if (asOf && salaries && postings) await applyExpectedOrders(db, asOf, salaries, postings)
-  const details = new Map<string, RosterDetails>()
-  for (const row of await selectRosterDetails(db, ids))
-    details.set(row.id, {
-      ...row,
-      nationalId: withNationalId ? tryDecryptNationalId(keys, row) : null,
-      ...(salaries && {salary: (salaries.get(row.id)?.salary ?? null) as number | null}),
-      ...(postings && {positionSince: (postings.get(row.id)?.positionSince ?? null) as Day | null}),
-    })
-  return details
-}
+export const readRoster = (deps: Deps, ability: Ability, request: RosterRequest, names: string[], today: Day) =>
+  readCachedRows(deps.db, deps, ability, JSON.stringify(request), names.toSorted(), today)

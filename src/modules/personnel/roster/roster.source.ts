@@ -1,71 +1,79 @@
-// Defines how the staff list and its exported workbook can be sorted and grouped by each roster column.
-import {type Ability, type Translate, translator} from '#core'
-import {createObjectCache} from '#lib'
-import type {ListColumn} from '#services/lists'
-import type {Lang} from '#thai'
-import {rankedLevelNames} from '../list-columns.ts'
-import type {UnitDirectory} from '../unit/unit-directory.ts'
-import {rosterFilterValues} from './choice.ts'
-import {
-  canReadRosterColumn,
-  formatRosterValue,
-  notApplicablePositionLevel,
-  type RosterColumnName,
-  rosterColumnNames,
-  rosterColumns,
-} from './columns.ts'
-import type {RosterRowWithValues} from './roster.read.ts'
+// Reads the rows of the staff list, for the page, the workbooks and the API.
+import {type NewEvent, recordReadAccess} from '#core'
+import type {ListQuery, ListRequest, OpenedList} from '#services/lists'
+import {listMovedOutNotes, loadUsualOfficialListPage} from '../official/list/list.read.ts'
+import {encodeOfficialListCursor, officialFilterToParams, resolveOfficialScope} from '../official/list/list.ts'
+import {loadOfficialsOnStudyLeave} from '../official/study-leave.store.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
+import {canReadRosterColumn, isFileColumn} from './columns.ts'
+import {listRosterColumns} from './roster.columns.ts'
+import {listFileFilterColumns, type RosterFilter} from './roster.filter.ts'
+import {excludesRetirees, isStudyLeaveFilter, readRoster, type StaffRow, withRosterValues} from './roster.read.ts'
+import {canListOfficials, rosterViewedEvent} from './roster.ts'
 
-const unsortableColumns: readonly RosterColumnName[] = ['degrees', 'phone', 'email', 'nationalId']
-
-const options: Partial<Record<RosterColumnName, Partial<ListColumn<RosterRowWithValues>>>> = {
-  level: {order: [notApplicablePositionLevel, ...rankedLevelNames]},
-  kind: {order: rosterFilterValues.kind},
-  status: {order: rosterFilterValues.status},
-  educationLevel: {order: rosterFilterValues.educationLevel},
-  retirementYear: {order: []},
-  // Padding sorts position 9 before position 10.
-  positionNumber: {sortOnly: true, valueLabel: (value) => value.padStart(20, '0')},
-  birthDate: {sortOnly: true},
-  retiresOn: {sortOnly: true},
-  lastDay: {sortOnly: true},
-  salary: {sortOnly: true},
-}
-
-const cachedNames = createObjectCache<Ability, RosterColumnName[]>(1)
-const cachedColumns = createObjectCache<UnitDirectory, readonly ListColumn<RosterRowWithValues>[]>(20)
-
-/**
- * Lists the columns by which the staff roster can be sorted and grouped. A column is included if the user may read it
- * for at least one unit. Its values are hidden for officials of the other units. Users with the same columns share the
- * list, and so the menus that are built from it.
- */
-export function rosterListColumns(ability: Ability, directory: UnitDirectory, lang: Lang) {
-  const names = cachedNames(ability, '', () =>
-    rosterColumnNames.filter((name) => !unsortableColumns.includes(name) && canReadRosterColumn(ability, name)),
-  )
-  return cachedColumns(directory, `${lang} ${names}`, () =>
-    names.map((name) => buildListColumn(name, directory, translator(lang))),
-  )
-}
-
-function buildListColumn(
-  name: RosterColumnName,
-  directory: UnitDirectory,
-  t: Translate,
-): ListColumn<RosterRowWithValues> {
-  const {as: kind} = rosterColumns[name]
-  // The URL can contain any value, but only the known education levels have a translation.
-  const hasLabel = (value: string) =>
-    name !== 'educationLevel' || rosterFilterValues.educationLevel.some((each) => each === value)
+/** Reads one page from the index of names. */
+export async function readIndexedStaffPage(
+  {deps, ability}: ListRequest,
+  {indexed, moment}: RosterFilter,
+  position: ListQuery,
+  limit: number,
+) {
+  const query = {...Object.fromEntries(officialFilterToParams(indexed)), ...position}
+  const {rows, total, earlier, later} = await loadUsualOfficialListPage(deps, ability, query, moment, limit)
+  const first = rows[0]
+  const last = rows.at(-1)
   return {
-    name,
-    label: t(`roster.field.${name}`),
-    value: ({values}) => values[name] ?? null,
-    unrecordedLabel: formatRosterValue(name, null, directory, t),
-    ...(kind
-      ? {kind}
-      : {valueLabel: (value) => (hasLabel(value) ? formatRosterValue(name, value, directory, t) : value)}),
-    ...options[name],
+    rows: rows as StaffRow[],
+    total: total ?? (earlier || later ? null : rows.length),
+    previous: earlier && first ? {before: encodeOfficialListCursor(first)} : null,
+    next: later && last ? {after: encodeOfficialListCursor(last)} : null,
   }
+}
+
+/** Lists the caveats on the figures: approximate ages, the limits of another date, and those who have moved away. */
+export async function listRosterNotes(request: ListRequest, filter: RosterFilter, columnNames: readonly string[]) {
+  const {deps, ability, today, t} = request
+  const day = filter.moment?.asOf ?? today
+  return [
+    ...(columnNames.includes('age') && !canReadRosterColumn(ability, 'birthDate') ? [t('roster.note.age')] : []),
+    ...(day !== today && columnNames.length > 0 ? [t('roster.note.undated')] : []),
+    ...(excludesRetirees(filter, today) && columnNames.length > 0 ? [t('roster.note.ahead')] : []),
+    ...(day < today ? await listMovedOutNotes(deps.db, ability, day, t) : []),
+  ]
+}
+
+/** @param isTable whether the rows are shown only as totals */
+export async function buildRosterSource(request: ListRequest, filter: RosterFilter, isTable: boolean) {
+  const {deps, caller, ability, today, lang, purpose} = request
+  const {moment} = filter
+  const day = moment?.asOf ?? today
+  const directory = await unitDirectory(deps.db, moment?.asOf)
+  const isExport = purpose === 'export'
+  const action = isExport ? 'export' : 'read'
+  const hasUnits = canListOfficials(ability)
+  const filtered = listFileFilterColumns(filter)
+  // The index holds only the status that is stored in the personnel file, which does not show study leave.
+  const dependsOnLeave = isStudyLeaveFilter(filter) && (await loadOfficialsOnStudyLeave(deps.db, day)).size > 0
+
+  function buildEvent(type: string, rows: number, columnNames: string[]): NewEvent {
+    const {units} = resolveOfficialScope(ability, action)
+    const unitId =
+      [filter.indexed.unit, ...directory.keys()].find((id) => units?.includes(id) ?? directory.has(id)) ?? ''
+    const rosterColumns = [...new Set([...columnNames, ...filtered])].filter((name) => name !== 'name')
+    return {type, subject: 'Unit', subjectId: unitId, unitId, after: {rows, day, rosterColumns}}
+  }
+
+  const source = {
+    columns: listRosterColumns(ability, directory, {lang, isExport, withFiles: hasUnits && !moment?.knownOn}),
+    ...(hasUnits && {readAll: (names: string[]) => readRoster(deps, ability, {filter, action, isTable}, names, today)}),
+    withDetails: (rows, names) => withRosterValues({deps, ability, moment, today}, rows, names),
+    async recordRead({rows, columnNames}) {
+      if (filtered.length === 0 && !columnNames.some(isFileColumn)) return
+      const event = buildEvent(rosterViewedEvent, rows.length, columnNames)
+      await recordReadAccess(deps, caller, async (tx) => tx.record(event))
+    },
+    exportEvents: ({rows, columnNames}) => buildEvent('personnel.official.exported', rows.length, columnNames),
+  } satisfies OpenedList<StaffRow>
+  /** `isIndexed` says whether the index of names can apply the list's own filters. */
+  return {source, directory, isIndexed: !hasUnits || (filtered.length === 0 && !dependsOnLeave)}
 }

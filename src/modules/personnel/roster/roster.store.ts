@@ -1,8 +1,7 @@
 import {type Reader, rawQuery} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
-import type {EntryDetails} from '../entry/entry.ts'
-import {leftServiceStatus} from '../official/official-status.ts'
+import type {AsOfAndKnownDates, EntryDetails} from '../entry/entry.ts'
 import {
   buildPastOfficialsView,
   currentOfficialsView,
@@ -14,44 +13,49 @@ import {
 import type {LevelPosting} from '../official/tenure/index.ts'
 import type {OfficialTable} from '../tables.ts'
 
-const extraColumns = {
+const storedColumns = {
   title: 'official.title',
   sex: 'official.sex',
   birthDate: 'official.birth_date',
   enteredOn: 'official.entered_on',
   retiresOn: 'official.retires_on',
   education: 'official.education',
+  positionSince: 'official.position_since',
+  phone: 'official.phone',
+  email: 'official.email',
+  salary: 'official.salary',
+  nationalIdSealed: 'official.national_id_sealed',
+  unitToday: 'official.unit_id',
+  nameWithoutTitle: "concat(official.first_name, ' ', official.surname)",
 } as const
 
 /**
- * An official's row in a roster. `unitToday` is the current unit, which determines permissions regardless of the
- * roster's date.
+ * An official's row in a roster, which has only the fields that were asked for. `unitToday` is the current unit, which
+ * determines permissions regardless of the roster's date.
  */
-export type RosterRow = PastOfficialListRow & Pick<OfficialTable, keyof typeof extraColumns> & {unitToday: string}
+export type RosterRow = PastOfficialListRow &
+  Pick<OfficialTable, keyof typeof storedColumns & keyof OfficialTable> & {unitToday: string; nameWithoutTitle: string}
 
 export type RosterQuery = Omit<PastOfficialListQuery, 'from' | 'back' | 'limit'>
 
 /** The number of officials per batch, small enough that other requests are served between batches. */
 export const rosterBatchSize = 1000
 
-/**
- * Loads the next batch of a roster's officials in name order, with today's values or, if `asOf` is given, the values on
- * that date.
- */
-export function loadRosterBatch(db: Reader, question: RosterQuery, asOf: Day | null, from: OfficialListCursor | null) {
-  const view = asOf === null ? currentOfficialsView : buildPastOfficialsView({asOf, knownOn: null}, question)
-  const columns = {...view.columns, ...extraColumns, unitToday: 'official.unit_id'}
-  const wider = {...view, name: `roster of ${view.name}`, columns}
-  return listOfficialsWithChosenColumns<RosterRow>(db, {...question, from, back: false, limit: rosterBatchSize}, wider)
+/** Loads some fields of the next batch of officials in name order, as they are today or were at a moment. */
+export function loadRosterBatch(
+  db: Reader,
+  question: RosterQuery,
+  moment: AsOfAndKnownDates | null,
+  fields: readonly (keyof RosterRow)[],
+  from: OfficialListCursor | null,
+) {
+  const view = moment ? buildPastOfficialsView(moment, question) : currentOfficialsView
+  const all = {...view.columns, ...storedColumns}
+  const names = [...new Set(['id', 'sortKey', ...fields] as const)]
+  const columns = Object.fromEntries(names.map((name) => [name, all[name]])) as typeof all
+  const chosen = {...view, name: `${names} of ${view.name}`, columns}
+  return listOfficialsWithChosenColumns<RosterRow>(db, {...question, from, back: false, limit: rosterBatchSize}, chosen)
 }
-
-/** Loads the details that no filter needs, such as salary and contact data, which are read only for displayed rows. */
-export const selectRosterDetails = (db: Reader, ids: string[]) =>
-  db
-    .selectFrom('official')
-    .select(['id', 'nationalIdSealed', 'salary', 'positionSince', 'phone', 'email'])
-    .where('id', 'in', ids)
-    .execute()
 
 /**
  * Placeholders for a full batch of ids, so that each statement is prepared once. The queries below run for every
@@ -60,6 +64,14 @@ export const selectRosterDetails = (db: Reader, ids: string[]) =>
 const placeholders = Array(rosterBatchSize).fill('?').join(', ')
 const padded = (ids: readonly string[]): string[] => [...ids, ...Array(rosterBatchSize - ids.length).fill('')]
 
+/** Loads the stored fields of officials whose rows came from the index of the list. */
+export async function loadStoredFields(db: Reader, ids: string[], fields: readonly (keyof RosterRow)[]) {
+  const selected = Object.entries(storedColumns).filter(([name]) => fields.includes(name as keyof RosterRow))
+  const text = `select id, ${selected.map(([name, column]) => `${column} as ${name}`).join(', ')}
+    from official where id in (${placeholders})`
+  return new Map((await rawQuery<Partial<RosterRow>>(db, text, padded(ids))).map((row) => [row.id, row]))
+}
+
 /** The degrees that these officials had on a day, earliest first. */
 export async function loadDegreesOnDate(db: Reader, ids: string[], day: Day) {
   const text = `select official_id as officialId, details from official_entry where official_id in (${placeholders})
@@ -67,21 +79,6 @@ export async function loadDegreesOnDate(db: Reader, ids: string[], day: Day) {
   const rows = await rawQuery<{officialId: string; details: string}>(db, text, [...padded(ids), day])
   const degrees = rows.map(({officialId, details}) => ({officialId, details: readJson<EntryDetails>(details)}))
   return Map.groupBy(degrees, ({officialId}) => officialId)
-}
-
-/**
- * Loads the service status history up to a date, earliest first. Only officials who have left the service at some time
- * are included.
- */
-export async function loadStatusHistoryOfLeavers(db: Reader, ids: string[], day: Day) {
-  const text = `select official_id as officialId, valid_from as validFrom, status, is_elsewhere as isElsewhere
-    from official_status where official_id in (select official_id from official_status where official_id in (${placeholders}) and status = ?)
-    and superseded_at is null and coalesce(valid_from, '') <= ? order by valid_from, id`
-  type Row = {officialId: string; validFrom: Day | null; status: string; isElsewhere: number | null}
-  return Map.groupBy(
-    await rawQuery<Row>(db, text, [...padded(ids), leftServiceStatus, day]),
-    ({officialId}) => officialId,
-  )
 }
 
 /** Loads the last day of each official's latest training up to a date. A training that still runs counts as that date. */

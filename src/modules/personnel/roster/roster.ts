@@ -1,11 +1,6 @@
-// A roster is a list of officials with the columns and filters that somebody has chosen. Statistics count the same rows.
+// A roster is the staff list with the values of the personnel files, such as age and salary.
 import type {Ability} from '#core'
 import {resolveOfficialScope} from '../official/list/list.ts'
-
-/** The prefix of a roster's form and export. The rows themselves are shown by the staff list. */
-export const rosterPath = '/personnel/lists'
-export const rosterOptionsFormPath = `${rosterPath}/choice`
-export const staffStatisticsPath = '/personnel/statistics'
 
 export const rosterViewedEvent = 'personnel.roster.viewed'
 

@@ -1,108 +1,17 @@
-import {type Caller, cached, can, type Deps, type Reader, type Translate} from '#core'
-import {forbidden, notFound, orNotFound, pluckIds, sumCounts} from '#lib'
-import {listRoutes} from '#services/lists'
+import {type Caller, cached, can, type Deps, type Translate} from '#core'
+import {forbidden, notFound, orNotFound, sumCounts} from '#lib'
+import {serveList} from '#services/lists'
 import {type Day, fullName, listPhoneNumbers} from '#thai'
-import {
-  buildPager,
-  type Ctx,
-  field,
-  formGroup,
-  pageHead,
-  parseQueryParams,
-  type Routes,
-  show,
-  translatorFor,
-  withQuery,
-} from '#web'
+import {type Ctx, field, formGroup, pageHead, type Routes, show, translatorFor, withQuery} from '#web'
 import {loadEnteredOfficialCounts} from '../official/entered.store.ts'
-import {
-  applyFilterToOfficialScope,
-  encodeOfficialListCursor,
-  type OfficialListParams,
-  officialListPageSize,
-  parseOfficialListCursor,
-  parseOfficialListFilter,
-  resolveOfficialScope,
-} from '../official/list/list.ts'
-import {formatPositionName} from '../official/official.ts'
-import {findVisibleOfficial} from '../official/official-file.store.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import {scoreUnitHeadLikelihood} from '../position/head-title.ts'
 import {findVisibleUnit, unitRows} from '../unit/unit.store.ts'
 import {isSubunitWithinOffice} from '../unit/unit.ts'
-import {type DirectoryUnit, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
-import {listDirectoryStaff, listUnitHeadCandidates} from './staff-directory.store.ts'
+import {type DirectoryUnit, unitDirectory} from '../unit/unit-directory.ts'
+import {listDirectoryTabs, loadDirectoryUnits, staffDirectoryList} from './staff-directory.list.ts'
+import {listUnitHeadCandidates} from './staff-directory.store.ts'
 import {canReadStaffDirectory, organisationChartPath, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
-
-/** Lists the active units of the provinces in which the user works or may read personnel files. */
-async function unitsFor(db: Reader, {ability, actor}: Caller) {
-  const directory = await unitDirectory(db)
-  const own = actor.officialId === null ? undefined : await findVisibleOfficial(db, ability, actor.officialId)
-  const reached = [own?.unitId ?? '', ...(resolveOfficialScope(ability, 'read').units ?? [])]
-  const provinces = new Set(reached.map((id) => directory.get(id)?.provinceId))
-  const units = [...directory.values()].filter(
-    ({provinceId, closedOn}) => provinces.has(provinceId) && closedOn === null,
-  )
-  return {directory, units}
-}
-
-const frameOf = (current: string, t: Translate) => ({
-  ...pageHead(t('staffDirectory.title')),
-  tabs: [
-    {label: t('staffDirectory.people'), href: staffDirectoryPath, current: current === staffDirectoryPath},
-    {label: t('staffDirectory.chart'), href: organisationChartPath, current: current === organisationChartPath},
-  ],
-})
-
-async function staffDirectoryPage({db, clock}: Deps, caller: Caller, query: OfficialListParams, t: Translate) {
-  const {directory, units} = await unitsFor(db, caller)
-  const filter = parseOfficialListFilter({q: query.q, unit: query.unit})
-  const narrowed = applyFilterToOfficialScope(
-    {units: pluckIds(units), own: null, nowOnly: true, key: 0},
-    filter,
-    directory,
-  )
-  const {from} = parseOfficialListCursor({after: query.after})
-  const found = await listDirectoryStaff(
-    db,
-    narrowed.units ?? [],
-    narrowed.text,
-    query.after,
-    officialListPageSize + 1,
-    clock.today(),
-  )
-  const last = found.length > officialListPageSize ? found[officialListPageSize - 1] : undefined
-  const params = {q: filter.text, unit: filter.unit}
-  const chosen = units.find(({id}) => id === filter.unit)
-  const clear = withQuery(staffDirectoryPath, {q: filter.text})
-  return {
-    ...frameOf(staffDirectoryPath, t),
-    search: {
-      action: staffDirectoryPath,
-      q: filter.text,
-      label: t('personnel.official.list.searchLabel'),
-      placeholder: t('staffDirectory.sought'),
-      keep: chosen ? [{name: 'unit', value: chosen.id}] : [],
-    },
-    filters: {href: withQuery(`${staffDirectoryPath}/filters`, params), count: chosen ? 1 : 0},
-    chips: chosen ? [{label: chosen.label, href: clear}] : [],
-    clear,
-    items: found.slice(0, officialListPageSize).map((row) => {
-      const unit = directory.get(row.unitId)
-      const phone = unit?.phone ?? directory.get(unit?.officeId ?? '')?.phone ?? null
-      return {name: row.name, post: formatPositionName(row), unit: unit?.label ?? '', phone}
-    }),
-    pager: buildPager(
-      from && withQuery(staffDirectoryPath, params),
-      last ? withQuery(staffDirectoryPath, {...params, after: encodeOfficialListCursor(last)}) : null,
-    ),
-    empty: {
-      why: t('personnel.official.list.noneFound'),
-      todo: t('personnel.official.list.searchOtherwise'),
-      action: null,
-    },
-  }
-}
 
 type Candidate = Awaited<ReturnType<typeof listUnitHeadCandidates>>[number]
 
@@ -134,7 +43,7 @@ type ChartNode = {
 
 /** Builds the organisation chart along reporting lines. Each unit's count includes the staff of the units below it. */
 async function chartPage({db, clock}: Deps, caller: Caller, t: Translate) {
-  const {units} = await unitsFor(db, caller)
+  const {units} = await loadDirectoryUnits(db, caller)
   const heads = await unitHeads(db, clock.today())
   const {byUnit} = await loadEnteredOfficialCounts(db, clock.today())
   const reporting = Map.groupBy(units, ({reportsToId}) => reportsToId)
@@ -151,29 +60,17 @@ async function chartPage({db, clock}: Deps, caller: Caller, t: Translate) {
       below,
     }
   }
-  return {...frameOf(organisationChartPath, t), provinces: (reporting.get(null) ?? []).map(boxOf)}
+  return {
+    ...pageHead(t('staffDirectory.title')),
+    tabs: listDirectoryTabs(organisationChartPath, t),
+    provinces: (reporting.get(null) ?? []).map(boxOf),
+  }
 }
 
 const isMobile = (number: string): boolean => /^0[689]\d{8}$/.test(number)
 
 export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: staffDirectoryPath,
-    view: 'personnel/staff-directory/index',
-    page: (ctx) => staffDirectoryPage(deps, allowedCaller(ctx), parseQueryParams(ctx), translatorFor(ctx)),
-    async filters(ctx) {
-      const {units} = await unitsFor(deps.db, allowedCaller(ctx))
-      const {text, unit} = parseOfficialListFilter(parseQueryParams(ctx))
-      return {
-        list: translatorFor(ctx)('staffDirectory.title'),
-        back: withQuery(staffDirectoryPath, {q: text, unit}),
-        chosen: {unit},
-        count: unit === '' ? 0 : 1,
-        keep: text === '' ? [] : [{name: 'q', value: text}],
-        filters: [unitFilter(new Map(units.map((each) => [each.id, each])))],
-      }
-    },
-  })
+  serveList(router, deps, staffDirectoryList)
   router.get(organisationChartPath, async (ctx) =>
     show(ctx, deps, 'personnel/staff-directory/chart', await chartPage(deps, allowedCaller(ctx), translatorFor(ctx))),
   )

@@ -7,6 +7,7 @@ import {countQueries} from '../../../support/databases/queries.ts'
 import {insertOfficialFromForm} from '../../../support/modules/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {cellOf, rowText} from '../../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {loadCallerOfClient} from '../../../support/services/tasks.ts'
 
@@ -56,9 +57,10 @@ test('the list of expiring contracts covers exactly the next six months, with ex
   await employed('ไม่มี', null)
   const due = (await hr.getJson(path)).json()
   t.deepEqual(names(due), ['เกินแล้ว', 'พอดี'])
-  t.regex(due.items[0].left, /เกินกำหนด 1 วัน/)
+  t.regex(rowText(due.items[0]), /เกินกำหนด 1 วัน/)
   t.is(due.total, 2)
   t.deepEqual(names((await hr.getJson(`${path}?tab=later`)).json()), ['ถัดไป'])
+  t.deepEqual(names((await hr.getJson(`${path}?from.endsOn=16/7/2570`)).json()), ['ถัดไป'])
   t.deepEqual(names((await hr.getJson(`${path}?tab=none`)).json()), ['ไม่มี'])
   t.regex((await hr.get(path)).text, /1\/2566/)
   t.regex((await hr.get('/')).text, /ใกล้ครบหรือครบกำหนดแล้ว/)
@@ -80,7 +82,7 @@ test('a contract that has a successor is not listed as expiring, and a pending r
   t.is((await hr.post(`${order}/lines`, {officialId: waiting.id, untilOn: '31/3/2574'})).status, 303)
   const page = (await hr.getJson(path)).json()
   t.deepEqual(names(page), ['รอ'])
-  t.deepEqual(page.items[0].renewal, {label: 'ร่าง', href: order})
+  t.like(cellOf(page.items[0], 'order'), {text: 'ร่าง', href: order})
   const {ability} = await loadCallerOfClient(deps, hr)
   t.is(await countUnrenewedContracts(deps.db, ability, 'due', '2027-03-31'), 1)
   t.is(await countUnrenewedContracts(deps.db, ability, 'due', '2027-03-30'), 0)
@@ -95,7 +97,7 @@ test('the contract list is empty for users who may not read contracts, and only 
   t.deepEqual(names((await clerk.getJson(path)).json()), ['เกินแล้ว'])
   t.is((await clerk.get(`${path}/export.xlsx`)).status, 200)
   const governor = await as('governor')
-  t.is((await governor.get(`${path}/export.xlsx`)).status, 404)
+  t.is((await governor.get(`${path}/export.xlsx`)).status, 403)
 })
 
 test('the contract list runs the same number of queries however many contracts there are', async (t) => {

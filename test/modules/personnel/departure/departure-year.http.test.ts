@@ -43,10 +43,10 @@ test('all pages, documents and exports assign a retirement to the same fiscal ye
   const workbook = await fetch(`${hr.url}${listPath}/export.xlsx`, {headers: {cookie: hr.cookie ?? ''}})
   const {rows} = await parseSheet(await workbook.bytes())
   const places: Record<string, (year: number) => Promise<number>> = {
-    list: async (year) => (await page(`${listPath}?from=${year}&to=${year}`)).total,
-    print: (year) => countNames(`${listPath}/print?from=${year}&to=${year}`),
+    list: async (year) => (await page(`${listPath}?year=${year}`)).total,
+    print: async (year) => (await page(`${listPath}?print=all&year=${year}`)).items.length,
     announcement: (year) => countNames(`${listPath}/notice?year=${year}`),
-    workbook: async (year) => rows.filter(({cells}) => cells.includes(year)).length,
+    workbook: async (year) => rows.filter(({cells}) => cells.includes(String(year))).length,
     'O13, own year': (year) => countInPlan(desk, year),
     'O13, years ahead': (year) => readCount(desk, 'hr-plan', 2569, `พ.ศ. ${year}`),
     O14: (year) => countInReport(desk, year),

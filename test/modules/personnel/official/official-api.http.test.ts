@@ -23,7 +23,7 @@ test('a misspelt filter is refused, and the right one gives the rows of the page
   const path = `${officials}?retiresOnTo=2028-09-30&status=in-service`
   const {items} = (await program.get(path)).json()
   t.true(items.length > 0 && items.length < 50)
-  t.deepEqual(pluckIds(items), pluckIds((await hr.getJson(path)).json().items))
+  t.deepEqual(pluckIds(items), pluckIds((await hr.getJson(`${officials}?to.lastDay=2028-09-30`)).json().items))
 })
 
 test('a reader gets only the fields and columns that the role may see, and no token gets a national ID', async (t) => {

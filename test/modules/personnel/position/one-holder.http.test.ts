@@ -271,7 +271,7 @@ test('the staff list, its export and the file for a future date follow an issued
   async function read(day: string) {
     const {items} = await page(`/personnel/officials?asOf=${day}`)
     const file = await page(`/personnel/officials/${first}?asOf=${day}`)
-    const {text} = await downloadWorkbookAsCsv(hr, `/personnel/officials/export.xlsx?asOf=${day}`)
+    const {text} = await downloadWorkbookAsCsv(hr, `/personnel/officials/workbook/export.xlsx?asOf=${day}`)
     const numbers = items.map(({positionNumber}: {positionNumber: string}) => positionNumber).sort()
     return [numbers, JSON.stringify(file).includes('26,660'), text.includes('26660')]
   }

@@ -12,6 +12,7 @@ import {
 import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {cellOf, type ListCell} from '../../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {listTodayRows} from '../../../support/services/tasks.ts'
 import {checkAndListRuleResults} from '../../../sweeps/duties/scenarios.ts'
@@ -39,13 +40,7 @@ async function house(t: ExecutionContext) {
   return {deps, id, as, begun, hr: (await as('hr-head')).client}
 }
 
-type Item = {
-  name: string
-  part: string | null
-  badge: {label: string}
-  results: {href: string}[]
-  order: {href: string} | null
-}
+type Item = {name: string; state: string; cells: ListCell[]}
 const names = (page: {items: Item[]}) => page.items.map(({name}) => name.replace('นาย', '').split(' ')[0])
 
 test('probation evaluations are due after 3 and 6 months, and after 9 if probation is extended, and are not overdue on the due date', async (t) => {
@@ -60,13 +55,13 @@ test('probation evaluations are due after 3 and 6 months, and after 9 if probati
   const {items, total} = (await hr.getJson(path)).json()
   t.is(total, 5)
   t.deepEqual(
-    items.map(({name, part, badge}: Item) => [name.replace('นาย', '').split(' ')[0], part, badge.label]),
+    items.map((item: Item) => [...names({items: [item]}), item.state, cellOf(item, 'state').lines[0]?.text]),
     [
       ['เกินวัน', 'เกินกำหนดประเมิน', 'เกินกำหนด 1 วัน'],
-      ['พอดี', 'ต้องประเมินภายในเดือนมกราคม 2570', 'ครบกำหนดวันนี้'],
-      ['ขยาย', 'ต้องประเมินภายในเดือนกุมภาพันธ์ 2570', 'เหลือ 31 วัน'],
-      ['ครั้งสอง', null, 'เหลือ 31 วัน'],
-      ['ครบ', 'ประเมินครบ รอคำสั่ง', 'รอคำสั่งผลการทดลองปฏิบัติหน้าที่ราชการ'],
+      ['พอดี', 'รอประเมิน', 'ครบกำหนดวันนี้'],
+      ['ขยาย', 'รอประเมิน', 'เหลือ 31 วัน'],
+      ['ครั้งสอง', 'รอประเมิน', 'เหลือ 31 วัน'],
+      ['ครบ', 'ประเมินครบ รอคำสั่ง', undefined],
     ],
   )
   t.deepEqual(names((await hr.getJson(`${path}?tab=overdue`)).json()), ['เกินวัน'])
@@ -103,8 +98,8 @@ test('each probation extension needs its own evaluation, and a probation with no
     await runJobs(deps)
     const results = await checkAndListRuleResults({deps}, 'civil-service/probation-evaluated')
     const outcome = results.find((result) => result.occurrence === `1-${stage}`)?.outcome
-    const [{last}] = (await hr.getJson(path)).json().items
-    return [outcome, last.dueOn, last.done]
+    const [item] = (await hr.getJson(path)).json().items
+    return [outcome, item.last, cellOf(item, 'last').lines[0]?.text === 'ประเมินแล้ว']
   }
   t.deepEqual(await after('extension', {probationExtended: 'yes'}), ['breached', '2026-12-15', false])
   t.deepEqual(await after('extension', {probationEvaluations: '3'}), ['undecided', '2026-12-15', true])
@@ -120,12 +115,12 @@ test('each probation extension needs its own evaluation, and a probation with no
 test('an office-defined probation length changes the due date in the probation calendar', async (t) => {
   const {hr, begun} = await house(t)
   await begun('ช้า', '2027-01-15')
-  t.is((await hr.getJson(path)).json().items[0].last.dueOn, '2027-07-15')
+  t.is((await hr.getJson(path)).json().items[0].last, '2027-07-15')
   const rule = '/compliance/rules/civil-service/probation-evaluated/parameters/months'
   const payload = await hr.post(rule, {value: '4', from: '15/1/2570', to: '', reason: 'มติ อ.ก.พ.', version: '0'})
   t.is(payload.status, 303)
   const [item] = (await hr.getJson(path)).json().items
-  t.is(item.last.dueOn, '2027-05-15')
+  t.is(item.last, '2027-05-15')
 })
 
 test('the probation calendar shows counts per unit and can be filtered by unit, and its export matches the filter', async (t) => {
@@ -133,9 +128,13 @@ test('the probation calendar shows counts per unit and can be filtered by unit, 
   await begun('คลัง', '2026-10-01')
   await begun('แรงงาน', '2026-12-01', 0, {}, labour)
   const {client, cookie} = await as('hr-officer')
-  const {units} = (await client.getJson(path)).json()
+  const {summary} = (await client.getJson((await client.getJson(path)).json().links[0].href)).json()
   t.deepEqual(
-    units.map(({name, people, overdue}: {name: string; people: number; overdue: number}) => [name, people, overdue]),
+    summary.lines.map(({label, count, cells}: {label: string; count: number; cells: {value: number}[]}) => [
+      label,
+      count,
+      cells[0]?.value,
+    ]),
     [
       [treasuryOfficeName, 1, 1],
       [labour, 1, 0],
@@ -153,7 +152,7 @@ test('the probation calendar links a fully evaluated official to a prefilled ord
   const {deps, hr, begun} = await house(t)
   const official = await begun('ครบ', '2026-07-01', 2)
   const [item] = (await hr.getJson(path)).json().items
-  const start: string = item.results[0].href
+  const start: string = item.actions[0].link.href
   const form = (await hr.getJson(start)).json()
   t.regex(form.form.fields.subject.value, /นายครบ ใจดี/)
   t.like(form.hidden, [{value: 'probation-passed'}, {name: 'officialId', value: official.id}])
@@ -161,8 +160,8 @@ test('the probation calendar links a fully evaluated official to a prefilled ord
   const {location} = await hr.post('/personnel/orders', typed)
   t.is((await hr.getJson(location ?? '')).json().lines[0].name, 'นายครบ ใจดี')
   const [waiting] = (await hr.getJson(path)).json().items
-  t.is(waiting.order.href, location)
-  t.deepEqual(waiting.results, [])
+  t.is(cellOf(waiting, 'order').href, location)
+  t.deepEqual(waiting.actions, [])
   const paper = {issuer: 'กรมบัญชีกลาง', number: '1', numberYear: '2570', orderedOn: '10/1/2570'}
   const signed = {signedByName: 'นายก', signedByPost: 'อธิบดี'}
   const recorded = await hr.post('/personnel/orders/recorded', {...typed, ...paper, ...signed})
@@ -192,7 +191,7 @@ test('the probation calendar hides officials whose probation the reader may not 
   t.deepEqual(names((await (await as('unit-head', id(treasuryOfficeName))).client.getJson(path)).json()), [])
   const governor = (await as('governor')).client
   t.deepEqual(names((await governor.getJson(path)).json()), ['คลัง'])
-  t.is((await governor.get(`${path}/export.xlsx`)).status, 404)
+  t.is((await governor.get(`${path}/export.xlsx`)).status, 403)
 })
 
 test('the probation calendar runs the same number of queries however many officials it lists', async (t) => {

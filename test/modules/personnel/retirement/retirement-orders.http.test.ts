@@ -2,6 +2,7 @@ import test from 'ava'
 import {retirementsPath} from '#modules/personnel/retirement/retirement-filter.ts'
 import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
 import {insertOfficialFromForm} from '../../../support/modules/personnel/official-form.ts'
+import {cellOf, type ListCell} from '../../../support/pages/list-rows.ts'
 
 const born = {birthDate: '5/3/2510'}
 
@@ -10,12 +11,17 @@ test('the retirement list shows each official’s retirement order only to users
   const {id} = await insertOfficialFromForm(deps, 2, treasury, {...born, firstName: 'กมล'})
   await insertOfficialFromForm(deps, 3, treasury, born)
   const href = await inForce({kind: 'retire', effectiveOn: '1/10/2570'}, {officialId: id})
-  t.like(await page(retirementsPath), {
-    ordered: 'มีชื่อในคำสั่งแล้ว 1 คน ยังไม่มีคำสั่ง 1 คน',
-    items: [{order: {href, label: '77/2570'}}, {order: null}],
-  })
+  const {lead, items} = await page(retirementsPath)
+  t.regex(lead, /มีชื่อในคำสั่งแล้ว 1 คน ยังไม่มีคำสั่ง 1 คน/)
+  t.like(
+    items.map((item: {cells: ListCell[]}) => cellOf(item, 'order')),
+    [
+      {href, lines: [{text: '77/2570'}]},
+      {href: null, text: 'ยังไม่มีคำสั่ง'},
+    ],
+  )
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
-  t.like((await clerk.getJson(retirementsPath)).json(), {ordered: null, items: [{order: null}]})
+  t.notRegex((await clerk.getJson(retirementsPath)).text, /77\/2570|มีชื่อในคำสั่ง|ยังไม่มีคำสั่ง/)
 })
 
 test('each cell of the retirement notice carries its column label, for small screens', async (t) => {

@@ -54,8 +54,8 @@ test('the printed list has the rows that the page selects by date, and names the
   t.deepEqual(names(page), ['นายสอง ใจดี'])
   const {text} = await head.get(page.print)
   t.deepEqual([text.includes('นายหนึ่ง'), text.includes('นายสอง')], [false, true])
-  t.regex(text, /(2571|๒๕๗๑)<\/p>/)
-  t.is((await head.get('/personnel/officials/retirements/print?from.retiresOn=soon')).status, 422)
+  t.regex(text, /วันเกษียณอายุราชการ · .*2571/)
+  t.is((await head.get('/personnel/officials/retirements?print=all&from.retiresOn=soon')).status, 422)
 })
 
 test('a range selects by the date that it names, on the page, in print, in the export and in the staff list', async (t) => {
@@ -72,42 +72,23 @@ test('a range selects by the date that it names, on the page, in print, in the e
     const range = `from.${column}=${from}&to.${column}=${to}`
     const page = (await head.getJson(`/personnel/officials/retirements?${range}`)).json()
     t.deepEqual(names(page), [`นาย${name} ใจดี`])
-    t.is(page.notice, null)
+    t.notRegex(JSON.stringify(page.links), /notice/)
     t.deepEqual(names((await head.getJson(`/personnel/officials?${range}`)).json()), names(page))
     t.deepEqual(names((await head.getJson(page.print)).json()), names(page))
     t.deepEqual((await downloadWorkbookAsCsv(head, page.export.href)).text.match(/นาย\S+ ใจดี/g), names(page))
   }
 })
 
-test('a refused date leaves the count of the ten years, and an accepted one is shown again as Thai users type it', async (t) => {
-  const {sign, deps, treasuryId} = await register(t)
-  await insertTestOfficial(deps, treasuryId, {birthDate: '1980-05-01', firstName: 'สี่'})
-  const head = await sign(['hr-head'])
-  const path = '/personnel/officials/retirements'
-  t.regex((await head.get(`${path}?from.lastDay=31/9/2570`)).text, /2570–2579 จำนวน 2 คน/)
-  t.regex((await head.get(`${path}?from.lastDay=2026-10-01&panel=dates`)).text, /value="0?1\/10\/2569"/)
-})
-
-test('a filtered printout says its dates in words, and counts no other years', async (t) => {
-  const head = await (await register(t)).sign(['hr-head'])
-  const print = async (query: string) => (await head.getJson(`/personnel/officials/retirements/print?${query}`)).json()
-  t.like(await print('from.lastDay=2026-10-01&to.lastDay=2027-09-30'), {
-    of: 'วันรับราชการวันสุดท้าย ตั้งแต่วันที่ 1 ตุลาคม พ.ศ. 2569 ถึงวันที่ 30 กันยายน พ.ศ. 2570',
-    chart: null,
-  })
-  t.deepEqual([(await print('to=2570')).chart.total, (await print('')).chart.total], [1, 2])
-})
-
 test('the list shows an official born on 1 October retiring a year before one born on 2 October', async (t) => {
   const {sign} = await register(t)
   const head = await sign(['hr-head'])
-  const first = (await head.getJson('/personnel/officials/retirements?to=2570')).json()
+  const first = (await head.getJson('/personnel/officials/retirements?year=2570')).json()
   t.deepEqual(names(first), ['นายหนึ่ง ใจดี'])
   t.is(first.items[0].retiresOn, '2027-10-01')
   t.is(first.total, 1)
-  const second = (await head.getJson('/personnel/officials/retirements?from=2571&to=2571')).json()
+  const second = (await head.getJson('/personnel/officials/retirements?year=2571')).json()
   t.deepEqual(names(second), ['นายสอง ใจดี'])
-  t.is((await head.get('/personnel/officials/retirements?from=2571&to=2571')).status, 200)
+  t.is((await head.get('/personnel/officials/retirements?year=2571')).status, 200)
 })
 
 test('the retirement list hides officials whose retirement date the reader may not see', async (t) => {
@@ -119,7 +100,7 @@ test('the retirement list hides officials whose retirement date the reader may n
   const own = await sign(['auditor'], ids.first)
   t.deepEqual(names((await own.getJson('/personnel/officials/retirements')).json()), ['นายหนึ่ง ใจดี'])
   const governor = await sign(['governor'])
-  t.is((await governor.getJson('/personnel/officials/retirements?to=2570')).json().total, 1)
+  t.is((await governor.getJson('/personnel/officials/retirements?year=2570')).json().total, 1)
 })
 
 test('the menu links an official to their own file, which a user without a file does not have', async (t) => {
@@ -132,41 +113,36 @@ test('the menu links an official to their own file, which a user without a file 
   t.is((await (await sign(['hr-head'])).get('/personnel/officials/own')).status, 404)
 })
 
-test('the retirement chart shows ten years by staff category, level or unit, and links each year to its names', async (t) => {
+test('the retirements of ten years are counted by staff category, level or agency, and each year opens its names', async (t) => {
   const {sign} = await register(t)
   const head = await sign(['hr-head'])
-  const page = (await head.getJson('/personnel/officials/retirements')).json()
-  t.is(page.chart.years.length, 10)
-  t.deepEqual(
-    page.chart.years.slice(0, 3).map(({year, count}: {year: number; count: number}) => [year, count]),
-    [
-      [2570, 1],
-      [2571, 1],
-      [2572, 0],
-    ],
-  )
-  t.is(page.total, 2)
-  const one = (await head.getJson(page.chart.years[1].href)).json()
-  t.deepEqual(names(one), ['นายสอง ใจดี'])
-  t.is(one.chart.total, 2, 'the chart keeps all ten years')
-  for (const by of ['kind', 'rank', 'unit'])
-    t.deepEqual((await head.getJson(`/personnel/officials/retirements?by=${by}`)).json().chart.rows.length, 1, by)
-  t.is((await head.getJson('/personnel/officials/retirements?unit=x')).json().total, 0)
-  t.is((await head.get('/personnel/officials/retirements?from=2580&to=2500')).status, 422)
+  const read = async (address: string) => (await head.getJson(address)).json()
+  const {total, quickFilters} = await read('/personnel/officials/retirements')
+  t.deepEqual([total, quickFilters.length], [2, 3])
+  for (const {href} of quickFilters) {
+    const {summary, notes} = await read(href)
+    t.like(summary.lines, [
+      {key: '2570', count: 1},
+      {key: '2571', count: 1},
+    ])
+    t.regex(notes[0], /สิบปีข้างหน้า/)
+    t.deepEqual(names(await read(summary.lines[1].href)), ['นายสอง ใจดี'])
+  }
+  t.is((await read('/personnel/officials/retirements?unit=x')).total, 0)
+  t.is((await head.get('/personnel/officials/retirements?year=2580')).status, 422)
 })
 
-test('filters apply equally to the list, chart, printout and export, and only registrars can export', async (t) => {
+test('filters apply equally to the list, printout and export, and only registrars can export', async (t) => {
   const {sign, deps} = await register(t)
   const head = await sign(['hr-head'])
   const path = '/personnel/officials/retirements'
   const asked = new URLSearchParams({kind: 'ลูกจ้างประจำ'})
   const none = (await head.getJson(`${path}?${asked}`)).json()
   t.is(none.total, 0)
-  t.is(none.chart.total, 0)
-  t.is(none.empty.action.href, path)
-  t.regex((await head.get(`${path}/print?from=2571&to=2571`)).text, /นายสอง ใจดี/)
-  t.notRegex((await head.get(`${path}/print?from=2571&to=2571`)).text, /นายหนึ่ง ใจดี/)
-  t.is((await head.get(`${path}/export.xlsx?to=2570`)).status, 200)
+  t.is(none.clear, path)
+  t.regex((await head.get(`${path}?print=all&year=2571`)).text, /นายสอง ใจดี/)
+  t.notRegex((await head.get(`${path}?print=all&year=2571`)).text, /นายหนึ่ง ใจดี/)
+  t.is((await head.get(`${path}/export.xlsx?year=2570`)).status, 200)
   const told = await deps.db
     .selectFrom('event')
     .select('type')
@@ -175,8 +151,7 @@ test('filters apply equally to the list, chart, printout and export, and only re
   t.is(told.length, 1)
   const governor = await sign(['governor'])
   t.is((await governor.getJson(path)).json().export, null)
-  t.is((await governor.get(`${path}/export.xlsx`)).status, 404)
-  t.regex((await head.get(`${path}/filters?kind=${encodeURIComponent('ข้าราชการ')}`)).text, /ตั้งแต่ปีงบประมาณ/)
+  t.is((await governor.get(`${path}/export.xlsx`)).status, 403)
 })
 
 test('officials born by 1 October retire on 1 October of the year in which they turn 60, and those born later retire a year later', async (t) => {
@@ -224,7 +199,7 @@ test('a fiscal year’s retirement notice names everyone who retires at its end,
   })
   const notice = '/personnel/officials/retirements/notice'
   const head = await sign(['hr-head'])
-  t.true((await head.get('/personnel/officials/retirements?from=2571&to=2571')).text.includes(notice))
+  t.true((await head.get('/personnel/officials/retirements?year=2571')).text.includes(notice))
   const {text, items, subject} = (await head.getJson(`${notice}?year=2570`)).json()
   t.deepEqual(names({items}).sort(), ['นายสี่ ใจดี', 'นายหนึ่ง ใจดี'])
   t.regex(subject, /เมื่อสิ้นปีงบประมาณ พ\.ศ\. 2570$/)

@@ -17,15 +17,11 @@ import {
   rosterRowTexts,
   setUpStaffListOffice,
 } from '../../../support/modules/personnel/roster.ts'
-import {parseHtmlForms} from '../../../tools/compare/html.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
-const lists = '/personnel/lists'
 const staff = '/personnel/officials'
-const statistics = '/personnel/statistics'
 
-/** Opens the staff list with the filter that a browser gets by default, unless the query has a status. */
-const openList = async (client: Client, path: string) =>
-  (await client.getJson(/[?&]status=/.test(path) ? path : `${path}&status=in-service`)).json()
+const openList = async (client: Client, path: string) => (await client.getJson(path)).json()
 
 const listed = async (client: Client, query: string) => rosterRowTexts(await openList(client, `${staff}?${query}`))
 
@@ -34,12 +30,11 @@ async function workbook({url, cookie}: Client, path: string) {
   return JSON.stringify(await parseSheet(new Uint8Array(await answer.arrayBuffer())))
 }
 
-type Card = {name: string; groups: {label: string; count: number; href?: string}[]}
+type Line = {label: string; count: number; href: string}
 
-async function counts(client: Client, query = '') {
-  const cards: Card[] = (await client.getJson(`${statistics}?${query}`)).json().cards
-  const filled = ({groups}: Card) => groups.filter(({count}) => count > 0).map(({label, count}) => [label, count])
-  return Object.fromEntries(cards.map((card) => [card.name, Object.fromEntries(filled(card))]))
+async function counts(client: Client, by: string, query = '') {
+  const lines: Line[] = (await openList(client, `${staff}?countBy=${by}&${query}`)).summary.lines
+  return Object.fromEntries(lines.map(({label, count}) => [label, count]))
 }
 
 test('a custom staff list shows the chosen columns, and can be filtered by age, years of service and retirement date', async (t) => {
@@ -54,11 +49,11 @@ test('a custom staff list shows the chosen columns, and can be filtered by age, 
     ['นายคมสัน ใจดี', '29', '4', '1 ต.ค. 2601'],
   ])
   const names = async (query: string) => (await listed(hr, query)).map(([name]) => name?.slice(3, -5))
-  t.deepEqual(await names('ageFrom=55'), ['กมล'])
-  t.deepEqual(await names('ageTo=54&serviceFrom=30'), ['ขจร'])
-  t.deepEqual(await names('retiresOnFrom=2/10/2575'), ['คมสัน'])
+  t.deepEqual(await names('from.age=55'), ['กมล'])
+  t.deepEqual(await names('to.age=54&from.service=30'), ['ขจร'])
+  t.deepEqual(await names('from.lastDay=2/10/2575'), ['คมสัน'])
   t.deepEqual(await names('status=พ้นจากราชการ'), ['งาม'])
-  t.deepEqual(await listStatusOrHtmlErrors(await hr.get(`${staff}?ageFrom=55`)), [])
+  t.deepEqual(await listStatusOrHtmlErrors(await hr.get(`${staff}?from.age=55`)), [])
 })
 
 test('the age column matches a calendar calculation on any as-of date', async (t) => {
@@ -101,13 +96,13 @@ test('years of service exclude breaks, and a list as of a past date shows that d
 test('national ID and salary appear only when their columns are chosen, and each such view is recorded in the trail', async (t) => {
   const {deps, hr, add} = await setUpStaffListOffice(t)
   await add('กมล')
-  for (const text of [(await hr.get(staff)).text, await workbook(hr, `${lists}/export.xlsx`)])
+  for (const text of [(await hr.get(staff)).text, await workbook(hr, `${staff}/export.xlsx`)])
     t.notRegex(text, new RegExp(`25,?470|x-xxxx|${fakeNationalId(1)}`))
   const page = await hr.get(`${staff}?columns=salary,nationalId`)
   t.regex(page.text, /25,470.*x-xxxx/s)
   t.false(page.text.includes(fakeNationalId(1)))
   t.regex(
-    await workbook(hr, `${lists}/export.xlsx?columns=salary,nationalId`),
+    await workbook(hr, `${staff}/export.xlsx?columns=salary,nationalId`),
     new RegExp(`25470.*${fakeNationalId(1)}`),
   )
   await hr.get(`${staff}?columns=positionTitle`)
@@ -121,18 +116,49 @@ test('a column that the reader may not read is neither offered nor shown, and ca
   const colleague = await add('ขจร')
   await add('คมสัน', {}, other)
   const reader = await as('unit-head', own, head.id)
+  t.deepEqual(await listed(reader, 'columns=salary,age,kind'), [
+    ['นายกมล ใจดี', 'ข้าราชการ'],
+    ['นายขจร ใจดี', 'ข้าราชการ'],
+  ])
+  for (const query of [
+    'from.age=0',
+    'is.educationLevel=bachelor',
+    'to.lastDay=1/1/2600',
+    'degree=x',
+    'countBy=age:band',
+  ])
+    t.is((await reader.get(`${staff}?${query}`)).status, 422, query)
+  t.deepEqual(await listed(reader, `is.agency=${other}`), [])
+  t.notRegex((await reader.get(`${staff}?panel=filters`)).text, /show\.(salary|age)"|name="degree"/)
+  t.is((await reader.get(`${staff}/export.xlsx`)).status, 403)
+  const plain = await as(null, own, colleague.id)
+  t.is((await plain.get(`${staff}?countBy=kind`)).status, 422)
+})
+
+test('a value that the reader may read only in some units is hidden in the others, and passes no filter', async (t) => {
+  const {deps, server, add, own, other} = await setUpStaffListOffice(t)
+  await add('กมล')
+  await add('ขจร', {}, other)
+  const {cookie, caller} = await createTestPerson(deps, {roles: ['agency-hr-clerk'], unitId: own})
+  const accountId = caller.actor.accountId ?? ''
+  const grant = await deps.db
+    .selectFrom('roleGrant')
+    .selectAll()
+    .where('accountId', '=', accountId)
+    .executeTakeFirstOrThrow()
+  await deps.db
+    .insertInto('roleGrant')
+    .values({...grant, id: newId(), role: 'unit-head', scopeId: other})
+    .execute()
+  await deps.db.updateTable('account').set({accessVersion: 99}).where('id', '=', accountId).execute()
+  const reader = server.as(cookie)
   t.deepEqual(await listed(reader, 'columns=salary,age'), [
     ['นายกมล ใจดี', '25,470', '38'],
     ['นายขจร ใจดี', 'ไม่มีสิทธิ์ดู', 'ไม่มีสิทธิ์ดู'],
   ])
-  for (const filter of ['ageFrom=0', 'educationLevel=bachelor', 'retiresOnTo=1/1/2600'])
+  for (const filter of ['from.age=0', 'is.educationLevel=bachelor', 'to.lastDay=1/1/2600', 'notTrainedSince=1/1/2570'])
     t.is((await listed(reader, filter)).length, 1, filter)
-  t.deepEqual(await listed(reader, `agency=${other}`), [])
-  t.notRegex((await reader.get(`${lists}/choice`)).text, /value="salary"|name="ageFrom"/)
-  t.deepEqual(Object.keys(await counts(reader)), ['sex', 'kind', 'level', 'agency'])
-  t.is((await reader.get(`${lists}/export.xlsx`)).status, 403)
-  const plain = await as(null, own, colleague.id)
-  for (const path of [`${lists}/choice`, statistics]) t.is((await plain.get(path)).status, 404, path)
+  t.notRegex(await workbook(reader, `${staff}/export.xlsx`), /ขจร/)
 })
 
 test('the governor cannot infer an official’s birthday by listing ages as of consecutive dates', async (t) => {
@@ -140,62 +166,33 @@ test('the governor cannot infer an official’s birthday by listing ages as of c
   await add('กมล', {birthDate: '5/3/2531'})
   const governor = await as('governor')
   for (const day of ['4/3/2569', '5/3/2569', '30/9/2569'])
-    t.deepEqual(await listed(governor, `columns=age,birthDate&asOf=${day}`), [['นายกมล ใจดี', '37', 'ไม่มีสิทธิ์ดู']])
-  t.regex((await governor.get(statistics)).text, /อายุ ณ วันที่ 1 ตุลาคม ซึ่งเป็นวันเริ่มปีงบประมาณ/)
+    t.deepEqual(await listed(governor, `columns=age,birthDate&asOf=${day}`), [['นายกมล ใจดี', '37']])
+  t.regex((await governor.get(`${staff}?countBy=age:band`)).text, /อายุ ณ วันที่ 1 ตุลาคม ซึ่งเป็นวันเริ่มปีงบประมาณ/)
 })
 
-test('a saved list is private to its owner, is replaced when saved under the same name, and can be deleted', async (t) => {
-  const {hr, as} = await setUpStaffListOffice(t)
-  const saved = async (client: Client) => (await client.getJson(staff)).json().saved
-  t.is((await hr.post(`${lists}/choice`, {columns: ['age', 'sex']})).location, `${staff}?columns=age%2Csex`)
-  t.deepEqual(await saved(hr), [])
-  await hr.post(`${lists}/choice`, {columns: 'age', ageFrom: '50', name: 'อาวุโส'})
-  const sent = await hr.post(`${lists}/choice`, {columns: 'age', ageFrom: '55', name: 'อาวุโส'})
-  const [list, ...more] = await saved(hr)
-  t.deepEqual([list.name, list.href, more], ['อาวุโส', sent.location, []])
-  const colleague = await as('hr-head')
-  t.deepEqual(await saved(colleague), [])
-  t.is((await colleague.post(list.removal.action)).status, 404)
-  t.is((await hr.post(list.removal.action)).status, 303)
-  t.deepEqual(await saved(hr), [])
-})
-
-test('invalid list options are all reported at their fields, and the form keeps the input', async (t) => {
+test('typed dates that cannot be read are reported at their fields, and the form keeps the input', async (t) => {
   const {hr} = await setUpStaffListOffice(t)
-  const sent = await hr.post(`${lists}/choice`, {ageFrom: '50', ageTo: '40', serviceTo: 'มาก', asOf: '31/2/2569'})
-  t.is(sent.status, 422)
-  for (const name of ['ageTo', 'serviceTo', 'asOf']) t.true(sent.text.includes(`href="#f-${name}"`), name)
-  const figures = await hr.get(`${statistics}?asOf=31/2/2569`)
-  t.is(figures.status, 422)
-  t.regex(figures.text, /href="#f-asOf".*value="31\/2\/2569"/s)
-  for (const query of ['columns=constructor', 'sex=x', 'ageFrom=-1'])
-    t.is((await hr.get(`${staff}?${query}`)).status, 422)
-  t.deepEqual(await listed(hr, 'agency=nowhere&after=%00'), [])
+  const {status, text} = await hr.get(`${staff}?asOf=31/2/2569&inLevelBefore=x&from.age=50&to.age=40`)
+  t.is(status, 422)
+  t.is(text.match(/aria-invalid="true"/g)?.length, 3)
+  t.true(text.includes('value="31/2/2569"'))
+  t.deepEqual(await listed(hr, 'is.agency=nowhere&after=%00'), [])
 })
 
-test('staff statistics show "not recorded" and "none" as different groups, and each number links to the matching officials', async (t) => {
+test('tables of staff show "not recorded" and "none" as different groups, and each number links to the matching officials', async (t) => {
   const {hr, add, other} = await setUpStaffListOffice(t)
   await add('กมล', {title: 'ว่าที่ร้อยตรี', education: ''})
   await add('ขวัญ', {title: 'นางสาว', education: 'ศศ.ม.', birthDate: '15/1/2515'}, other)
   await add('คมสัน', {personnelType: 'พนักงานราชการ', education: 'ช่างไม้'})
-  t.like(await counts(hr), {
-    age: {'35–39 ปี': 2, '55–59 ปี': 1},
-    sex: {ชาย: 1, หญิง: 1, ยังไม่ได้บันทึก: 1},
-    educationLevel: {ปริญญาโท: 1, วุฒิที่ไม่ทราบระดับ: 1, ยังไม่ได้บันทึก: 1},
-    level: {ชำนาญการ: 2, ไม่มีระดับ: 1},
-  })
-  for (const query of ['', 'asOf=1/1/2560', 'kind=ข้าราชการ']) {
-    const {cards, total} = (await hr.getJson(`${statistics}?${query}`)).json() as {cards: Card[]; total: number}
-    for (const {groups} of cards) {
-      t.is(
-        groups.reduce((sum, {count}) => sum + count, 0),
-        total,
-      )
-      for (const {href, count} of groups) if (href) t.is((await openList(hr, href)).total, count, href)
+  t.deepEqual(await counts(hr, 'age:band'), {'35–39': 2, '55–59': 1})
+  t.deepEqual(await counts(hr, 'sex'), {ชาย: 1, หญิง: 1, ยังไม่ได้บันทึก: 1})
+  t.deepEqual(await counts(hr, 'educationLevel'), {ปริญญาโท: 1, วุฒิที่ไม่ทราบระดับ: 1, ยังไม่ได้บันทึก: 1})
+  t.deepEqual(await counts(hr, 'level'), {ชำนาญการ: 2, ไม่มีระดับ: 1})
+  for (const query of ['', 'asOf=1/1/2560', 'kind=ข้าราชการ'])
+    for (const by of ['sex', 'educationLevel', 'age:band', 'level', 'agency']) {
+      const {lines, total} = (await openList(hr, `${staff}?countBy=${by}&${query}`)).summary
+      for (const {href, count} of [...lines, total]) t.is((await openList(hr, href)).total, count, href)
     }
-  }
-  t.regex(await workbook(hr, `${statistics}/export.xlsx`), /ปริญญาโท.*33\.3/)
-  t.deepEqual(await listStatusOrHtmlErrors(await hr.get(statistics)), [])
 })
 
 test('a staff list that is loaded in several batches has the correct total, and its pages neither skip nor repeat rows', async (t) => {
@@ -209,12 +206,12 @@ test('a staff list that is loaded in several batches has the correct total, and 
     await insertOfficials(tx.db, rows, tx)
     tx.record({type: 'test.official.made', subject: 'Official', subjectId: own})
   })
-  t.deepEqual((await counts(hr)).sex, {ชาย: 990, หญิง: 110})
+  t.deepEqual(await counts(hr, 'sex'), {ชาย: 990, หญิง: 110})
   const ids: string[] = []
-  for (let path = `${staff}?sex=หญิง`; path;) {
-    const {items, next} = await openList(hr, path)
+  for (let path = `${staff}?is.sex=หญิง`; path;) {
+    const {items, pager} = await openList(hr, path)
     ids.push(...items.map(({id}: {id: string}) => id))
-    path = next
+    path = pager.next
   }
   t.deepEqual(ids, rows.flatMap(({id, title}) => (title === 'นาง' ? id : [])).sort())
 })
@@ -224,32 +221,13 @@ test('education statistics use a recorded degree from its award date, if it is h
   const {id} = await add('กมล')
   const degree = {validFrom: '1/6/2565', educationLevel: 'master', degree: 'รัฐศาสตรมหาบัณฑิต', institution: 'มข.'}
   t.is((await hr.post(`/personnel/officials/${id}/entries/education`, degree)).status, 303)
-  t.deepEqual((await counts(hr)).educationLevel, {ปริญญาโท: 1})
-  t.deepEqual((await counts(hr, 'asOf=31/5/2565')).educationLevel, {ปริญญาตรี: 1})
+  t.deepEqual(await counts(hr, 'educationLevel'), {ปริญญาโท: 1})
+  t.deepEqual(await counts(hr, 'educationLevel', 'asOf=31/5/2565'), {ปริญญาตรี: 1})
 })
 
 test('a roster can be exported by a background job', async (t) => {
   const {as, own} = await setUpStaffListOffice(t)
   const clerk = await as('agency-hr-clerk', own)
-  t.regex((await clerk.post(`${lists}/export`, {list: 'columns=age'})).location ?? '', /^\/jobs\//)
-  t.is((await clerk.postJson(`${lists}/export`, {list: 'columns=age'})).status, 201)
-})
-
-test('the column chooser keeps the filters of the officials list', async (t) => {
-  const {hr, add} = await setUpStaffListOffice(t)
-  await add('กมล', {})
-  await add('งาม', {status: 'พ้นจากราชการ'})
-  const names = ({items}: {items: {name: string}[]}) => items.map(({name}) => name)
-  const queries = ['status=all', 'status=all&q=งาม', 'status=ปฏิบัติราชการ', 'unit=none', 'q=กมล&asOf=2026-12-01']
-  for (const query of queries) {
-    const officials = await openList(hr, `${staff}?${query}`)
-    const [form] = parseHtmlForms((await hr.get(officials.choose)).text, officials.choose).filter(({action}) =>
-      action.startsWith(`${lists}/choice`),
-    )
-    const chosen = await hr.post(
-      `${lists}/choice`,
-      Object.fromEntries(form!.fields.map(({name, value}) => [name, value])),
-    )
-    t.deepEqual(names(await openList(hr, chosen.location ?? '')), names(officials), query)
-  }
+  t.regex((await clerk.post(`${staff}/export`, {list: 'columns=age'})).location ?? '', /^\/jobs\//)
+  t.is((await clerk.postJson(`${staff}/export`, {list: 'columns=age'})).status, 201)
 })

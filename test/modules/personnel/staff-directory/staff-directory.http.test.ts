@@ -29,7 +29,7 @@ test('the directory shows all staff each official’s name, position and office 
     t.like((await reader.getJson(`${directory}?${query}`)).json().items, {length: 1})
   t.deepEqual(await listStatusOrHtmlErrors(await reader.get(directory)), [])
   const administrator = await as('administrator')
-  for (const path of ['', '/chart', '/filters']) t.is((await administrator.get(directory + path)).status, 404)
+  for (const path of ['', '/chart']) t.is((await administrator.get(directory + path)).status, 404)
 })
 
 test('only a unit’s registrars can change its telephone number, and a mobile number needs confirmation', async (t) => {

@@ -25,13 +25,10 @@ export async function setUpStaffListOffice(t: ExecutionContext) {
   return {deps, units, own, other, server, as, add, hr: await as('hr-officer')}
 }
 
-type Listed = {items: {name: string; cells: {text: string}[]}[]}
+type Listed = {items: {cells: {text: string}[]}[]}
 
-/**
- * Converts each row of a staff roster page to an array of strings: the official's name, followed by the text of each
- * cell.
- */
-export const rosterRowTexts = ({items}: Listed) => items.map(({name, cells}) => [name, ...cells.map(({text}) => text)])
+/** Returns the texts of the cells of each row of the staff list, which begin with the official's name. */
+export const rosterRowTexts = ({items}: Listed) => items.map(({cells}) => cells.map(({text}) => text))
 
 export const listStatusOrHtmlErrors = async ({status, text}: TestResponse) =>
   status === 200 ? listHtmlValidationErrors(text) : [status]

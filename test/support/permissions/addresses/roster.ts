@@ -2,31 +2,28 @@ import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
 const registers: RouteAccess = ['hr-head', 'hr-officer', 'agency-clerk']
 const superiors: TestAccountName[] = ['governor', 'deputy-governor', 'head-of-office', 'unit-head']
-const readsFiles: RouteAccess = [
-  'hr-head',
-  'hr-officer',
-  'agency-clerk',
-  ...superiors,
-  'chief-auditor',
-  'auditor',
-  'auditor-2',
-]
 
 const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
 /**
- * Returns who may open each route of staff lists, statistics, the directory, and an official's photo and document
+ * Returns who may open each route of staff lists, the directory, and an official's photo and document
  * types.
  */
 export const buildRosterRouteAccess = (officials: TestAccountName[]): Record<string, RouteAccess> => ({
-  ...form('/personnel/lists/choice', readsFiles),
-
-  ...form('/personnel/lists/export', registers),
-  'GET /personnel/lists/export.xlsx': registers,
-  'GET /personnel/statistics': readsFiles,
-  'GET /personnel/statistics/export.xlsx': readsFiles,
+  ...form('/personnel/officials/workbook/export', registers),
+  'GET /personnel/officials/workbook/export.xlsx': registers,
+  'GET /personnel/officials/workbook/export.csv': registers,
+  'GET /personnel/officials/movements': [
+    'hr-head',
+    'hr-officer',
+    'agency-clerk',
+    'governor',
+    'deputy-governor',
+    'head-of-office',
+  ],
+  ...form('/personnel/officials/movements/export', registers),
+  'GET /personnel/officials/movements/export.xlsx': registers,
   'GET /personnel/directory': [...officials, ...superiors],
-  'GET /personnel/directory/filters': [...officials, ...superiors],
   'GET /personnel/directory/chart': [...officials, ...superiors],
   ...form('/personnel/directory/units/:id', registers),
   // The page that hands over a departing official's work is open to any user who may reassign some of that work, in any

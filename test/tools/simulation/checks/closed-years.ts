@@ -10,8 +10,8 @@ function listReports(year: number): [SimulatedStaffPosition, string][] {
   const end = dayInFiscalYear(year, '09-30')
   const reports: [SimulatedStaffPosition, string][] = [
     ['hr', `/personnel/leave/officials/export.xlsx?year=${year}`],
-    ['hr', `/personnel/statistics/export.xlsx?asOf=${end}`],
-    ['hr', `/personnel/lists/export.xlsx?asOf=${end}&columns=positionTitle,level,agency,unit,status`],
+    ['hr', `/personnel/officials/export.xlsx?asOf=${end}&countBy=agency,level`],
+    ['hr', `/personnel/officials/export.xlsx?asOf=${end}&columns=positionTitle,level,agency,unit,status`],
     ['chiefAuditor', `/audit/schedule/export.xlsx?year=${year}`],
   ]
   // No agreements are made for the year in whose last month the simulation starts.

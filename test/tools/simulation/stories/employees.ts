@@ -46,11 +46,11 @@ async function setUp(office: SimulatedOffice) {
     async read() {
       const lines = []
       for (const tab of ['due', 'later', 'none'])
-        for (const {href, name, to} of await office.items<Link & {to: string}>(
+        for (const {href, name, endsOn} of await office.items<Link & {endsOn: string}>(
           'hr',
           `/personnel/officials/contracts?tab=${tab}`,
         ))
-          lines.push(`${name} until ${to}: ${readShownSalary(await office.read('hr', href))}`)
+          lines.push(`${name} until ${endsOn}: ${readShownSalary(await office.read('hr', href))}`)
       return lines.sort()
     },
     expected: () =>

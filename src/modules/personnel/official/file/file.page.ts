@@ -143,7 +143,7 @@ function buildSharedParts(
     ...pageHead(name, {label: t('personnel.official.list.title'), href: officialsPath}),
     id: row.id,
     href: path,
-    moment: buildAsOfControls(params, {action: path, back: path}, t),
+    moment: buildAsOfControls(params, path, t),
     state:
       row.status === atWorkStatus && file.row.enteredOn > moment.asOf && then === null
         ? {label: t('personnel.official.list.entersOn', {day: file.row.enteredOn}), tone: 'neutral'}

@@ -1,30 +1,33 @@
 // The staff list for programs. Unlike the page, it includes former officials unless `status` is given.
 import {z} from 'zod'
-import {invalid} from '#lib'
+import {invalid, invalidField} from '#lib'
 import {type ApiRequest, input, listOperation, output} from '#services/api'
-import {hiddenValue} from '#services/lists'
-import {withQuery} from '#web'
-import {positionLevels, positionTypes} from '../../position/position-level.ts'
-import {rosterFilterValues} from '../../roster/choice.ts'
 import {
-  canReadRosterColumn,
-  type RosterColumnName,
-  readRosterCell,
-  rosterColumnNames,
-  rosterColumns,
-} from '../../roster/columns.ts'
-import {buildRosterCells, buildRosterHeadings} from '../../roster/roster.page.ts'
-import type {RosterRowWithValues} from '../../roster/roster.read.ts'
+  arrangeListRows,
+  buildListRequest,
+  hiddenValue,
+  type ListColumn,
+  listFilteredColumnNames,
+  readCellData,
+  toPlainNumber,
+} from '#services/lists'
+import {formatBaht, formatDay} from '#thai'
+import {type PageViewerContext, withQuery} from '#web'
+import {educationLevels} from '../../entry/education.ts'
+import {levelsByPositionType, positionLevels, positionTypes} from '../../position/position-level.ts'
+import {describeAbsence, listRosterColumns, noLevel} from '../../roster/roster.columns.ts'
+import {listFileFilterColumns, readRosterFilter} from '../../roster/roster.filter.ts'
+import type {StaffRow} from '../../roster/roster.read.ts'
+import {buildRosterSource, listRosterNotes, readIndexedStaffPage} from '../../roster/roster.source.ts'
+import {canListOfficials} from '../../roster/roster.ts'
 import {loadUnitChoices} from '../../unit/unit-choices.ts'
-import {unitDirectory} from '../../unit/unit-directory.ts'
+import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {asOfDatesToQueryParams, parseAsOfDateParams} from '../moment/moment.page.ts'
-import {officialsPath, personnelTypes} from '../official.ts'
+import {formatPositionLevel, officialPath, officialsPath, personnelTypes} from '../official.ts'
 import {allStatusesFilterValue, inServiceStatusFilterValue, officialStatuses} from '../official-status.ts'
+import {sexes} from '../sex.ts'
 import {listChangedOfficialIds} from './list.changes.store.ts'
-import {createStaffListSource} from './list.details.ts'
-import {buildOfficialListItem} from './list.page.ts'
-import {listMovedOutNotes, loadUsualOfficialListPage} from './list.read.ts'
-import {encodeOfficialListCursor, parseOfficialListCursor} from './list.ts'
+import {officialListPageSize, parseOfficialListCursor} from './list.ts'
 
 const {text} = output
 
@@ -33,17 +36,45 @@ const countColumns = [
   ...['positionSince', 'levelSince', 'retirementYear', 'educationLevel', 'education', 'lastTrainedOn'],
 ]
 
-const extraColumns = rosterColumnNames.filter((name) => name !== 'nationalId')
+/** The columns whose values every item has. */
+const usualColumns = ['positionTitle', 'level', 'positionNumber', 'agency', 'unit', 'kind', 'status']
+
+const extraColumns = [
+  ...usualColumns,
+  ...['sex', 'birthDate', 'age', 'enteredOn', 'service', 'positionSince', 'levelSince', 'retiresOn', 'lastDay'],
+  ...['retirementYear', 'educationLevel', 'education', 'degrees', 'lastTrainedOn', 'phone', 'email', 'salary'],
+]
+
+const unrecorded = 'unrecorded'
+
+const ranks = positionTypes.flatMap((type) =>
+  levelsByPositionType[type].map((level) => formatPositionLevel(type, level) ?? level),
+)
 
 const years = input.integer(0, 150).optional()
 
 /** The filters that the index of the staff list cannot apply, each with the column that the reader must be able to read. */
 const rosterFilters = {
-  rank: ['level', input.choice(rosterFilterValues.level).optional().describe('As `level` of an item.')],
-  sex: ['sex', input.choice(rosterFilterValues.sex).optional().describe('The sex.')],
+  rank: [
+    'level',
+    input
+      .choice([...ranks, noLevel, unrecorded])
+      .optional()
+      .describe('As `level` of an item.'),
+  ],
+  sex: [
+    'sex',
+    input
+      .choice([...sexes, unrecorded])
+      .optional()
+      .describe('The sex.'),
+  ],
   educationLevel: [
     'educationLevel',
-    input.choice(rosterFilterValues.educationLevel).optional().describe('The highest level of education.'),
+    input
+      .choice([...educationLevels, 'other', unrecorded])
+      .optional()
+      .describe('The highest level of education.'),
   ],
   degree: ['degrees', input.text(100).optional().describe('Words in a degree or its major.')],
   ageFrom: ['age', years.describe('The lowest age.')],
@@ -54,7 +85,21 @@ const rosterFilters = {
   retiresOnTo: ['retiresOn', input.date.optional().describe('The latest last day in service.')],
   notTrainedSince: ['lastTrainedOn', input.date.optional().describe('Only those without training since this day.')],
   inLevelBefore: ['levelSince', input.date.optional().describe('Only those in their level since before this day.')],
-} satisfies Record<string, [RosterColumnName, z.ZodType]>
+} satisfies Record<string, [string, z.ZodType]>
+
+/** The parameters that a page's address writes as filters by a column. */
+const columnParameters = {
+  agency: 'is.agency',
+  rank: 'is.level',
+  sex: 'is.sex',
+  educationLevel: 'is.educationLevel',
+  ageFrom: 'from.age',
+  ageTo: 'to.age',
+  serviceFrom: 'from.service',
+  serviceTo: 'to.service',
+  retiresOnFrom: 'from.lastDay',
+  retiresOnTo: 'to.lastDay',
+}
 
 const query = {
   q: input.text(255).optional().describe('Words to look for.'),
@@ -107,17 +152,17 @@ const item = z
   .meta({id: 'OfficialItem'})
 
 /**
- * Requires that the reader may read the columns that are asked for or filtered by. The page would ignore them.
+ * Requires that the reader may read the columns that are asked for or filtered by.
  * @throws Refusal invalid
  */
-function requireReadableColumns({ability, query: sent}: ApiRequest<typeof query>, hasRoster: boolean): void {
+function requireReadableColumns({query: sent}: ApiRequest<typeof query>, columns: readonly {name: string}[]): void {
   const used = [
     ...(sent.columns ?? []).map((name) => ['columns', name] as const),
     ...Object.entries(rosterFilters).flatMap(([field, [name]]) => (field in sent ? [[field, name] as const] : [])),
     ...('changedSince' in sent && sent.knownOn ? [['knownOn', null] as const] : []),
   ]
   const problems = used
-    .filter(([, name]) => !name || !hasRoster || !canReadRosterColumn(ability, name))
+    .filter(([, name]) => !columns.some((each) => each.name === name))
     .map(([field, name]) => ({
       field,
       message: name ? {key: 'api.columnUnavailable', values: {column: name}} : {key: 'api.notWithChanges'},
@@ -125,72 +170,107 @@ function requireReadableColumns({ability, query: sent}: ApiRequest<typeof query>
   if (problems.length > 0) throw invalid(problems)
 }
 
-type Row = Parameters<typeof buildOfficialListItem>[0]
+/** @throws Refusal invalid */
+function requireForwardRanges(sent: Record<string, unknown>): void {
+  const problems = ['age', 'service', 'retiresOn']
+    .filter((name) => (sent[`${name}To`] as number) < (sent[`${name}From`] as number))
+    .map((name) => ({field: `${name}To`, message: {key: 'roster.backwards'}}))
+  if (problems.length > 0) throw invalid(problems)
+}
 
-async function openStaffList(request: ApiRequest<typeof query>) {
-  const {ctx, deps, ability, today, t} = request
-  const sent = Object.fromEntries(Object.entries(request.query).map(([name, value]) => [name, String(value)]))
-  const {moment} = parseAsOfDateParams(sent, today)
-  const {source, hasRoster, readExtraColumns} = await createStaffListSource(deps, request, sent, moment)
-  requireReadableColumns(request, hasRoster)
-  const directory = await unitDirectory(deps.db, moment?.asOf)
-  let isIndexed = false
-  let previous: string | null = null
-
-  async function readIndexedPage() {
-    const {rows, total, earlier, later} = await loadUsualOfficialListPage(deps, ability, sent, moment)
-    const first = rows[0]
-    const last = rows.at(-1)
-    const others = [...new URLSearchParams(ctx.querystring)].filter(([name]) => !['after', 'before'].includes(name))
-    if (earlier && first) previous = withQuery(officialsPath, [...others, ['before', encodeOfficialListCursor(first)]])
-    isIndexed = true
+function buildCell(
+  column: ListColumn<StaffRow>,
+  row: StaffRow,
+  directory: UnitDirectory,
+  {lang, t}: PageViewerContext,
+) {
+  const {name, label, kind} = column
+  const stored = column.value(row)
+  const data = name === 'unit' ? directory.get(row.unitId ?? '')?.name : readCellData(column, row)
+  if (stored === null || typeof stored === 'symbol') {
+    const isRestricted = stored === hiddenValue
     return {
-      rows: rows as RosterRowWithValues[],
-      total: total ?? (earlier || later ? null : rows.length),
-      next: later && last ? {after: encodeOfficialListCursor(last)} : null,
+      name,
+      label,
+      text: isRestricted ? t('list.hiddenValue') : (column.unrecordedLabel ?? ''),
+      value: null,
+      isRestricted,
     }
   }
+  const text =
+    kind === 'money' ? formatBaht(Number(stored)) : kind === 'day' ? formatDay(`${stored}`, lang, 'short') : `${data}`
+  const value = typeof stored === 'number' ? toPlainNumber(column, stored) : column.text ? text : stored
+  return {name, label, text, value, isRestricted: false}
+}
 
-  async function present(rows: readonly RosterRowWithValues[]) {
-    const extra = isIndexed ? null : await readExtraColumns(ctx.state.caller, rows)
-    const heads = buildRosterHeadings(extra?.shown ?? [], t)
-    const buildCells = (row: RosterRowWithValues) =>
-      extra
-        ? buildRosterCells(heads, row, extra.facts, request).map(({name, label, text}) => {
-            const read = readRosterCell(name, row, extra.facts)
-            const value = read === hiddenValue ? null : read
-            const isMoney = rosterColumns[name].as === 'money' && typeof value === 'number'
-            return {
-              name,
-              label,
-              text,
-              value: isMoney ? output.toBaht(value) : value,
-              isRestricted: read === hiddenValue,
-            }
-          })
-        : []
-    const then = withQuery('', asOfDatesToQueryParams(moment))
-    const withEntryDay = (row: RosterRowWithValues): Row =>
-      !moment && !isIndexed && row.enteredOn > today ? {...row, entersOn: row.enteredOn} : row
-    const movedOut = moment && moment.asOf < today ? await listMovedOutNotes(deps.db, ability, moment.asOf, t) : []
+async function openStaffList(apiRequest: ApiRequest<typeof query>) {
+  const {ctx, deps, ability, today, lang, t} = apiRequest
+  const sent = Object.fromEntries(Object.entries(apiRequest.query).map(([name, value]) => [name, String(value)]))
+  const request = buildListRequest(deps, ctx.state.caller, {query: sent, lang, purpose: 'api'})
+  const {moment} = parseAsOfDateParams(sent, today)
+  const directory = await unitDirectory(deps.db, moment?.asOf)
+  const hasRoster = canListOfficials(ability) && !moment?.knownOn
+  const columns = hasRoster ? listRosterColumns(ability, directory, {lang, isExport: false, withFiles: true}) : []
+  const selections = Object.entries(columnParameters).flatMap(([name, parameter]) =>
+    sent[name] ? [[parameter, sent[name] === unrecorded ? '(none)' : sent[name]] as const] : [],
+  )
+  requireReadableColumns(apiRequest, columns)
+  requireForwardRanges(apiRequest.query)
+  if (selections.length > 0 && moment?.knownOn) throw invalidField('knownOn', 'roster.notAsKnown')
+  const {filter} = readRosterFilter(sent, ability, today)
+  const {source, isIndexed} = await buildRosterSource(request, filter, false)
+  let used: string[] = []
+  let previous: string | null = null
+
+  async function readPage() {
+    const {after = '', before = ''} = sent
+    const page = await readIndexedStaffPage(request, filter, {after, before}, officialListPageSize)
+    const others = [...new URLSearchParams(ctx.querystring)].filter(([name]) => !['after', 'before'].includes(name))
+    previous = page.previous && withQuery(withQuery(officialsPath, others), page.previous)
+    return page
+  }
+
+  // A roster leaves out the reader's own file, which is all that a reader without one has.
+  async function readAll(arranged: string[]) {
+    const {readAll: readRoster} = source
+    if (!hasRoster || !readRoster) return (await readPage()).rows
+    const filters = Object.fromEntries(selections)
+    used = [...new Set([...arranged, ...listFilteredColumnNames(filters), ...listFileFilterColumns(filter)])]
+    return (await arrangeListRows({columns, readAll: () => readRoster(used)}, filters, '', request)).rows
+  }
+
+  async function present(listed: readonly StaffRow[]) {
+    const names = sent.columns
+      ? [...new Set([...sent.columns.split(','), ...used.filter((name) => name !== 'status')])]
+      : used.filter((name) => !usualColumns.includes(name))
+    const heads = names.flatMap((name) => columns.find((column) => column.name === name) ?? [])
+    const rows = await source.withDetails(listed, names)
+    const columnNames = [...names, ...used]
+    await source.recordRead({rows, columnNames})
+    const dates = withQuery('', asOfDatesToQueryParams(moment))
     return {
       items: rows.map((row) => ({
-        ...buildOfficialListItem(withEntryDay(row), directory, then, t),
-        cells: buildCells(row),
+        id: row.id,
+        href: officialPath(row.id) + dates,
+        name: row.name,
+        position: row.positionTitle,
+        level: formatPositionLevel(row.positionType, row.positionLevel),
+        positionNumber: row.positionNumber,
+        unitId: row.unitId,
+        unit: directory.get(row.unitId ?? '')?.label ?? '',
+        personnelType: row.personnelType,
+        status: row.status,
+        absence: describeAbsence(row, t),
+        cells: heads.map((column) => buildCell(column, row, directory, request)),
       })),
       columns: heads.map(({name, label}) => ({name, label})),
-      notes: [...(extra?.notes ?? []), ...movedOut],
+      notes: await listRosterNotes(request, filter, columnNames),
       previous,
     }
   }
 
-  // A roster leaves out the reader's own file, which is all that a reader without one has.
-  const readAll = hasRoster ? source.readAll : async () => (await readIndexedPage()).rows
-  return {
-    source: {...source, readAll},
-    readPage: async () => (source.filtersInMemory ? null : readIndexedPage()),
-    present,
-  }
+  const isPaged = !hasRoster || (isIndexed && selections.length === 0 && !sent.columns)
+  return {source: {columns, readAll}, readPage: async () => (isPaged ? readPage() : null), present}
 }
 
 export const listOfficials = listOperation({

@@ -1,22 +1,24 @@
 // Exports the register as a personnel workbook. Importing it again without changes changes nothing.
 
-import {type Ability, type Caller, canSome, type Deps, translator} from '#core'
-import {forbidden, pluckIds} from '#lib'
+import {type Ability, type Caller, canSome, type Deps, type NewEvent, translator} from '#core'
+import {forbidden, invalid, pluckIds} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {
-  buildSortedOrGroupedExport,
+  arrangeListRows,
+  buildListRequest,
   exportSheetFile,
+  isColumnFilterParameter,
   type SpreadsheetExport,
   type SpreadsheetExportLoader,
+  type SpreadsheetExportParams,
 } from '#services/lists'
 import {type Day, formatDay, type Lang, readNationalId} from '#thai'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {createWorkbookUnitNameLookup} from '../../import/import-directory.ts'
 import type {WorkbookUnitNameLookup} from '../../import/import-row.ts'
-import type {RosterColumnName} from '../../roster/columns.ts'
-import {createRosterLoader} from '../../roster/roster.read.ts'
-import {rosterListColumns} from '../../roster/roster.source.ts'
-import {requireRosterFiltersApplicable, staffListToRosterOptions} from '../../roster/staff-list.ts'
+import {readRosterFilter} from '../../roster/roster.filter.ts'
+import {excludesRetirees} from '../../roster/roster.read.ts'
+import {buildRosterSource} from '../../roster/roster.source.ts'
 import {createUnitExportEventBuilder, type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from '../../workbook/columns.ts'
 import {requireAsOfDates} from '../moment/moment.page.ts'
@@ -68,23 +70,27 @@ export const officialsSheet: SpreadsheetExportLoader = async (deps, caller, para
   const {query, lang} = params
   const moment = requireAsOfDates(query, deps.clock.today())
   const asOf = moment?.asOf ?? deps.clock.today()
-  const build = (ids?: Set<string>) => buildSheet(deps, caller, {...params, asOf, moment}, ids)
-  if (!requireRosterFiltersApplicable(query, moment) && (!query.columns || moment?.knownOn)) return build()
-  // The standard workbook keeps its columns and order, and has only the officials whom the page's further filters select.
-  const choice = staffListToRosterOptions(query, parseOfficialListFilter(query), moment?.asOf ?? null, ability)
-  const roster = await createRosterLoader(deps, ability, 'export', choice)
-  const readAll = (names: string[]) => roster.rowsWith(names as RosterColumnName[])
-  const source = {columns: rosterListColumns(ability, roster.directory, lang), readAll, filtersInMemory: true}
-  return buildSortedOrGroupedExport(source, {query: {...query, sort: '', countBy: ''}, lang}, (rows) =>
-    build(new Set(pluckIds(rows ?? []))),
-  )
+  const ids = await selectOfficialIds(deps, caller, params)
+  // The ids stand for the filter by status too, because the stored status does not show study leave.
+  return buildSheet(deps, caller, {lang, query: ids ? {...query, status: ''} : query, asOf, moment}, ids)
+}
+
+/** Returns the officials whom the page selects, or null if the index of names can apply its filters. */
+async function selectOfficialIds(deps: Deps, caller: Caller, {query, lang}: SpreadsheetExportParams) {
+  const request = buildListRequest(deps, caller, {query, lang, purpose: 'export'})
+  const {filter, problems} = readRosterFilter(query, caller.ability, request.today)
+  if (problems.length > 0) throw invalid(problems)
+  const {source, isIndexed} = await buildRosterSource(request, filter, false)
+  const selections = Object.entries(query).filter(([name, value]) => value && isColumnFilterParameter(name))
+  if (isIndexed && selections.length === 0 && !excludesRetirees(filter, request.today)) return null
+  return new Set(pluckIds((await arrangeListRows(source, Object.fromEntries(selections), '', request)).rows))
 }
 
 async function buildSheet(
   deps: Deps,
   caller: Caller,
   {asOf, query = {}, lang = 'th', moment = null}: ListQuery,
-  ids?: ReadonlySet<string>,
+  ids: ReadonlySet<string> | null = null,
 ): Promise<SpreadsheetExport> {
   const {ability} = caller
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
@@ -103,7 +109,7 @@ async function buildSheet(
       ids,
     ),
     count:
-      filter.text === '' && moment === null
+      filter.text === '' && moment === null && ids === null
         ? await countExportableOfficials(deps.db, ability, {filter, directory}, deps.clock.today())
         : null,
     eventOf: createOfficialExportEventBuilder(ability, filter.unit, directory, {
@@ -123,7 +129,7 @@ export function createOfficialExportEventBuilder(
   unit: string,
   directory: UnitDirectory,
   params: Record<string, unknown> = {},
-): SpreadsheetExport['eventOf'] {
+): (count: number) => NewEvent {
   const unitId = unitOf(ability, unit, directory)
   return createUnitExportEventBuilder('personnel.official.exported', unitId, params)
 }
@@ -132,7 +138,7 @@ async function* toWorkbookRows(
   {keys}: Deps,
   directory: UnitDirectory,
   officials: ReturnType<typeof rowsOf> | ReturnType<typeof pastRows>,
-  ids?: ReadonlySet<string>,
+  ids: ReadonlySet<string> | null,
 ) {
   const namesOf = createWorkbookUnitNameLookup(directory)
   for await (const {row, values} of officials)

@@ -20,7 +20,6 @@ import {
   listPastOfficials,
   loadOfficialCounts,
   matchesOfficialCountFilter,
-  type OfficialListCursor,
   type OfficialListQuery,
   type OfficialListRow,
   type PastOfficialListQuery,
@@ -43,7 +42,7 @@ import {
   shouldScanAllOfficials,
 } from './list.ts'
 
-export type OfficialListResult = {
+type OfficialListResult = {
   /** `entersOn` is set for an official whose entry date is still to come. */
   rows: ((OfficialListRow | PastOfficialListRow) & {entersOn?: Day})[]
   filter: OfficialListFilter
@@ -62,10 +61,11 @@ export async function loadUsualOfficialListPage(
   ability: Ability,
   query: OfficialListParams,
   moment: AsOfAndKnownDates | null,
+  limit: number,
 ): Promise<OfficialListResult> {
   const read = moment
-    ? await loadPastOfficialListPage(deps, ability, query, moment)
-    : await loadOfficialListPage(deps, ability, query)
+    ? await loadPastOfficialListPage(deps, ability, query, moment, limit)
+    : await loadOfficialListPage(deps, ability, query, limit)
   const studying = await loadOfficialsOnStudyLeave(deps.db, moment?.asOf ?? deps.clock.today())
   const entrants = moment ? [] : await listFutureEntrants(deps.db, deps.clock.today())
   const rows = read.rows.map((row) => {
@@ -80,6 +80,7 @@ export async function loadOfficialListPage(
   {db, keys, clock}: ListDeps & Pick<Deps, 'clock'>,
   ability: Ability,
   query: OfficialListParams,
+  limit = officialListPageSize,
 ): Promise<OfficialListResult> {
   const directory = await unitDirectory(db)
   const filter = parseOfficialListFilter(query)
@@ -92,8 +93,7 @@ export async function loadOfficialListPage(
   const {from, back} = parseOfficialListCursor(query)
   const page = await readPage(
     (place) => listOfficialsWithChosenColumns(db, {...narrowed, ...strategy, ...place}, view),
-    from,
-    back,
+    {from, back, limit},
   )
   return {...page, filter, directory, total: narrowed.text === '' ? shown : null}
 }
@@ -131,18 +131,14 @@ export async function countExportableOfficials(
 
 type PlaceQuery = Pick<OfficialListQuery, 'from' | 'back' | 'limit'>
 
-async function readPage<Row>(
-  list: (place: PlaceQuery) => Promise<Row[]>,
-  from: OfficialListCursor | null,
-  back: boolean,
-) {
-  const found = await list({from, back, limit: officialListPageSize + 1})
-  const more = found.length > officialListPageSize
-  const rows = more ? found.slice(0, officialListPageSize) : found
+async function readPage<Row>(list: (place: PlaceQuery) => Promise<Row[]>, {from, back, limit}: PlaceQuery) {
+  const found = await list({from, back, limit: limit + 1})
+  const more = found.length > limit
+  const rows = more ? found.slice(0, limit) : found
   if (!back) return {rows, earlier: from !== null, later: more}
   // When paging backwards reaches the start of the list, load the first page afresh, so that it is full and always has
   // the same rows.
-  if (!more) return readPage(list, null, false)
+  if (!more) return readPage(list, {from: null, back: false, limit})
   return {rows: rows.reverse(), earlier: true, later: true}
 }
 
@@ -200,6 +196,7 @@ export async function loadPastOfficialListPage(
   ability: Ability,
   query: OfficialListParams,
   moment: AsOfAndKnownDates,
+  limit = officialListPageSize,
 ): Promise<OfficialListResult> {
   const directory = await unitDirectory(db, moment.asOf)
   const filter = parseOfficialListFilter(query)
@@ -211,23 +208,24 @@ export async function loadPastOfficialListPage(
     moment.asOf,
   )
   const {from, back} = parseOfficialListCursor(query)
-  const page = await readPage((place) => listPastOfficials(db, {...params, ...place}, moment), from, back)
-  return {...page, rows: await withPastNames(db, ability, page.rows, moment), filter, directory, total: null}
+  const page = await readPage((place) => listPastOfficials(db, {...params, ...place}, moment), {from, back, limit})
+  const rows = await withPastNames(db, page.rows, moment, (row) => can(ability, 'read', 'Official', row, 'formerNames'))
+  return {...page, rows, filter, directory, total: null}
 }
 
 /**
  * Replaces current names with the names at a past date, where the user may see former names. Runs one query per page.
  */
-async function withPastNames(
+export async function withPastNames<Row extends {id: string; name: string}>(
   db: Reader,
-  ability: Ability,
-  rows: OfficialListResult['rows'],
+  rows: Row[],
   moment: AsOfAndKnownDates,
-) {
+  mayKnow: (row: Row) => boolean,
+): Promise<Row[]> {
   const entries = await loadNameChangeEntries(db, pluckIds(rows))
   return rows.map((row) => {
     const own = entries.get(row.id)
-    if (!own || !can(ability, 'read', 'Official', row, 'formerNames')) return row
+    if (!own || !mayKnow(row)) return row
     const unchanged = {title: '', firstName: '', surname: ''}
     const borne = deriveNameAsOf(own, moment, unchanged)
     return borne === unchanged ? row : {...row, name: fullName(borne)}

@@ -50,20 +50,8 @@ export const asOfDatesToQueryParams = (moment: AsOfAndKnownDates | null): [strin
     ? []
     : [['asOf', moment.asOf], ...(moment.knownOn === null ? [] : [['knownOn', moment.knownOn] as [string, string]])]
 
-/**
- * Builds the form and banner for viewing a page as of a past date. `keep` holds other query parameters to preserve, and
- * `back` is the URL of the current view.
- */
-export function buildAsOfControls(
-  {asOf, knownOn, moment}: PointInTimeQueryParams,
-  {
-    action,
-    back,
-    keep = [],
-    unreadKey = 'entry.moment.unread',
-  }: {action: string; back: string; unreadKey?: string; keep?: {name: string; value: string}[]},
-  t: Translate,
-) {
+/** Builds the form and banner for viewing the page at `path` as of a past date. */
+export function buildAsOfControls({asOf, knownOn, moment}: PointInTimeQueryParams, path: string, t: Translate) {
   const field = ({typed, problem}: Field) => ({
     value: typed,
     problem: problem === null ? null : t(problem.key, problem.values),
@@ -72,18 +60,20 @@ export function buildAsOfControls(
     day: moment?.asOf ?? null,
     knownOn: moment?.knownOn ?? null,
     form: {
-      action,
-      keep,
+      action: path,
       asOf: field(asOf),
       knownOn: field(knownOn),
       open: asOf.problem !== null || knownOn.problem !== null,
     },
-    banner: moment === null ? null : {text: bannerOf(moment, t), back},
+    banner: moment === null ? null : buildAsOfBanner(moment, path, t),
     // Repeat the errors for invalid dates outside the date form. That form is at the bottom of a long page, where they
     // would be missed.
-    unread: [asOf, knownOn].filter(({problem}) => problem !== null).map(({typed}) => t(unreadKey, {typed})),
+    unread: [asOf, knownOn].filter(({problem}) => problem !== null).map(({typed}) => t('entry.moment.unread', {typed})),
   }
 }
 
-const bannerOf = ({asOf, knownOn}: AsOfAndKnownDates, t: Translate): string =>
-  knownOn === null ? t('entry.moment.asOf', {day: asOf}) : t('entry.moment.knownOn', {day: asOf, known: knownOn})
+/** @param back the address of the same page for today */
+export const buildAsOfBanner = ({asOf, knownOn}: AsOfAndKnownDates, back: string, t: Translate) => ({
+  text: knownOn === null ? t('entry.moment.asOf', {day: asOf}) : t('entry.moment.knownOn', {day: asOf, known: knownOn}),
+  back,
+})

@@ -28,9 +28,9 @@ async function holder(t: ExecutionContext, role: Role, unit = treasury) {
 
 test('an official who leaves service loses roles and sessions from that date, and the trail records the reason', async (t) => {
   const {deps, officialId, hr, own, rolesOf} = await holder(t, 'agency-hr-clerk')
-  t.is((await own.client.get('/personnel/officials/export.csv')).status, 200)
+  t.is((await own.client.get('/personnel/officials/workbook/export.csv')).status, 200)
   t.is((await postOfficialCorrection(hr.client, officialId, left('พ้นจากราชการ'))).status, 303)
-  t.is((await own.client.getJson('/personnel/officials/export.csv')).status, 401)
+  t.is((await own.client.getJson('/personnel/officials/workbook/export.csv')).status, 401)
   t.deepEqual(await rolesOf(), [])
   const grant = await deps.db
     .selectFrom('roleGrant')

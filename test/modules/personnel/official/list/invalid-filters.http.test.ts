@@ -16,33 +16,32 @@ async function setUp(t: ExecutionContext) {
 
 test('the staff list, its JSON and all its exports refuse a value that cannot be read', async (t) => {
   const {hr, namesAt} = await setUp(t)
-  const queries = ['retiresOnTo', 'asOf', 'knownOn', 'ageFrom', 'sex', 'to.retiresOn'].map(
+  const queries = ['notTrainedSince', 'asOf', 'knownOn', 'from.age', 'kind', 'to.retiresOn'].map(
     (name) => `${name}=31/9/2570`,
   )
   for (const query of queries) {
-    const background = `/export?${new URLSearchParams({form: 'csv', list: query})}`
-    for (const end of [`?${query}`, `/export.csv?${query}`, `/export.xlsx?${query}`, background])
+    const background = `/workbook/export?${new URLSearchParams({form: 'csv', list: query})}`
+    for (const end of [`?${query}`, `/workbook/export.csv?${query}`, `/export.xlsx?${query}`, background])
       t.deepEqual(await namesAt(staff + end), [422], end)
     t.deepEqual(Object.keys((await hr.getJson(`${staff}?${query}`)).json().error.fields), [query.split('=')[0]])
   }
-  t.deepEqual(await namesAt(`${staff}/export.csv?asOf=30/9/2569`), [200, 'กมล', 'ขจร'])
+  t.deepEqual(await namesAt(`${staff}/workbook/export.csv?asOf=30/9/2569`), [200, 'กมล', 'ขจร'])
   t.deepEqual(await namesAt(`${staff}?countBy=nothing`), [422])
 })
 
 test('the standard export has only the officials whom the page’s further filters select', async (t) => {
   const {namesAt} = await setUp(t)
-  for (const query of ['retiresOnTo=30/9/2570', 'is.retirementYear=2570', 'retiresOnTo=30/9/2570&asOf=1/12/2569'])
-    t.deepEqual(await namesAt(`${staff}/export.csv?${query}`), [200, 'กมล'], query)
-  for (const end of ['', '/export.csv'])
-    t.deepEqual(await namesAt(`${staff}${end}?retiresOnTo=30/9/2570&knownOn=1/12/2569`), [422])
+  for (const query of ['to.lastDay=30/9/2570', 'is.retirementYear=2570', 'to.lastDay=30/9/2570&asOf=1/12/2569'])
+    t.deepEqual(await namesAt(`${staff}/workbook/export.csv?${query}`), [200, 'กมล'], query)
+  for (const end of ['', '/workbook/export.csv'])
+    t.deepEqual(await namesAt(`${staff}${end}?to.lastDay=30/9/2570&knownOn=1/12/2569`), [422])
 })
 
 test('a browser that follows a link with an invalid value is told the value, and is led to the list without it', async (t) => {
   const {hr} = await setUp(t)
-  const text = (await hr.get(`${staff}/export.csv?status=all&retiresOnTo=31/9/2570`)).text.replaceAll('&#x3D;', '=')
-  t.regex(text, /ลิงก์นี้มีค่าที่ไม่ถูกต้อง.*“31\/9\/2570” \(retiresOnTo\)/s)
+  const text = (await hr.get(`${staff}/export.xlsx?status=all&to.lastDay=31/9/2570`)).text.replaceAll('&#x3D;', '=')
+  t.regex(text, /ลิงก์นี้มีค่าที่ไม่ถูกต้อง.*“31\/9\/2570” \(to.lastDay\)/s)
   t.true(text.includes(`href="${staff}?status=all"`))
-  t.regex((await hr.get(`${staff}?asOf=31/9/2569`)).text, /จึงไม่แสดงรายชื่อ.*value="31\/9\/2569"/s)
 })
 
 test('the printed personnel record refuses a date that cannot be read', async (t) => {

@@ -1,17 +1,19 @@
 import test, {type ExecutionContext} from 'ava'
 import * as fc from 'fast-check'
-import {buildFieldPermissionCheck, can, type Deps, type Role, roles, transact, translator} from '#core'
+import {buildFieldPermissionCheck, can, type Deps, type Role, roles, transact} from '#core'
 import {newId} from '#lib'
-import {officialsPage} from '#modules/personnel/official/list/list.page.ts'
 import {loadOfficialListPage} from '#modules/personnel/official/list/list.read.ts'
-import {type OfficialListParams, officialListPageSize} from '#modules/personnel/official/list/list.ts'
-import {parseAsOfDateParams} from '#modules/personnel/official/moment/moment.page.ts'
+import {
+  encodeOfficialListCursor,
+  type OfficialListParams,
+  officialListPageSize,
+} from '#modules/personnel/official/list/list.ts'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {buildNewOfficialRow, decryptNationalId} from '#modules/personnel/official/official-row.ts'
 import {listOfficials, type OfficialListQuery} from '#modules/personnel/official/search/list.store.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
 import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
-import {testDay, testDeps} from '../../../../support/app.ts'
+import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {countQueries} from '../../../../support/databases/queries.ts'
 import {fakeNationalId} from '../../../../support/modules/personnel/personnel-file.ts'
@@ -73,9 +75,6 @@ async function register(t: ExecutionContext, count = 230) {
 const inNameOrder = (a: OfficialTable, b: OfficialTable) =>
   a.sortKey < b.sortKey || (a.sortKey === b.sortKey && a.id < b.id) ? -1 : 1
 
-const queryOf = (address: string | null): OfficialListParams | null =>
-  address === null ? null : Object.fromEntries(new URLSearchParams(address.split('?')[1] ?? ''))
-
 /** Collects the ids on all pages of the list by following each page's next link. */
 async function allPages(deps: Deps, ability: Parameters<typeof loadOfficialListPage>[1], query: OfficialListParams) {
   const pages: string[][] = []
@@ -86,7 +85,7 @@ async function allPages(deps: Deps, ability: Parameters<typeof loadOfficialListP
     const {items, address, total} = await pageOf(deps, ability, next)
     pages.push(items)
     if (pages.length > 40) throw new Error('pages without end')
-    next = queryOf(address.next)
+    next = address.next
     if (total !== null && pages.length === 1) pages.push([`total ${total}`])
   }
   const [total] = pages.splice(1, 1)[0] ?? []
@@ -94,17 +93,17 @@ async function allPages(deps: Deps, ability: Parameters<typeof loadOfficialListP
 }
 
 async function pageOf(deps: Deps, ability: Parameters<typeof loadOfficialListPage>[1], query: OfficialListParams) {
-  const read = await loadOfficialListPage(deps, ability, query)
-  const page = officialsPage(
-    {...read, asked: parseAsOfDateParams({}, testDay)},
-    {create: false, count: false, exported: 0},
-    translator('th'),
-  )
+  const {rows, total, earlier, later} = await loadOfficialListPage(deps, ability, query)
+  const {after: _after, before: _before, ...filter} = query
+  const first = rows[0]
+  const last = rows.at(-1)
   return {
-    items: page.items.map(({id}) => id),
-    address: {next: page.next, previous: page.previous},
-    total: page.total,
-    page,
+    items: rows.map(({id}) => id),
+    address: {
+      next: later && last ? {...filter, after: encodeOfficialListCursor(last)} : null,
+      previous: earlier && first ? {...filter, before: encodeOfficialListCursor(first)} : null,
+    },
+    total: total ?? (earlier || later ? null : rows.length),
   }
 }
 
@@ -225,7 +224,7 @@ test('each page’s previous link returns exactly the preceding page', async (t)
   t.is(pages.length, Math.ceil(230 / officialListPageSize))
   for (let at = pages.length - 1; at > 0; at -= 1) {
     const {address} = await pageOf(deps, ability, addresses[at] ?? {})
-    const back = await pageOf(deps, ability, queryOf(address.previous) ?? {})
+    const back = await pageOf(deps, ability, address.previous ?? {})
     t.deepEqual(back.items, pages[at - 1])
   }
   t.is((await pageOf(deps, ability, {})).address.previous, null)

@@ -5,6 +5,7 @@ import {runJobs} from '#services/jobs'
 import {formatNationalId} from '#thai'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
+import {downloadWorkbookAsCsv} from '../../../../support/modules/integrity/traces.ts'
 import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
 import {fakeNationalId} from '../../../../support/modules/personnel/personnel-file.ts'
 import {seedTestUnits} from '../../../../support/modules/personnel/units.ts'
@@ -48,14 +49,14 @@ test('the list summarises its results, and shows the URL’s filters as removabl
     some.items.map(({name}: {name: string}) => name),
     ['นายขวัญ ใจดี'],
   )
-  t.like(some, {total: 1, next: null, previous: null})
-  t.is(some.sentence, `บุคลากร 1 คน ใน${treasury}`)
+  t.like(some, {total: 1, pager: {next: null, previous: null}})
+  t.is(some.lead, `บุคลากร 1 คน ใน${treasury}`)
   t.deepEqual(
     some.chips.map(({label}: {label: string}) => label),
-    [treasury, 'ลาศึกษาต่อ'],
+    ['สถานะ · ลาศึกษาต่อ', `หน่วยงาน · ${treasury}`],
   )
   const without = new URLSearchParams({unit: named(treasury).id})
-  t.is(some.chips[1].href, `/personnel/officials?${without}`)
+  t.is(some.chips[0].href, `/personnel/officials?${without}`)
 })
 
 test('an empty list explains why it is empty and suggests a next step', async (t) => {
@@ -64,7 +65,7 @@ test('an empty list explains why it is empty and suggests a next step', async (t
   const page = (await head.getJson(`/personnel/officials?q=${encodeURIComponent('ไม่มีชื่อนี้')}`)).json()
   t.deepEqual(page.items, [])
   t.is(page.total, 0)
-  t.is(page.empty.action.href, '/personnel/officials')
+  t.is(page.clear, '/personnel/officials')
   const clerk = await sign(['agency-hr-clerk'], 'สำนักงานสถิติจังหวัดมุกดาหาร')
   const none = (await clerk.getJson('/personnel/officials')).json()
   t.is(none.empty.action.href, '/personnel/imports')
@@ -74,25 +75,11 @@ test('the JSON list contains only the officials’ basic fields', async (t) => {
   const {sign} = await register(t)
   for (const role of ['hr-head', 'governor', 'unit-head', 'auditor'] as const) {
     const {items} = (await (await sign([role], province)).getJson('/personnel/officials')).json()
-    t.deepEqual(
-      items.flatMap(({cells}: {cells: unknown[]}) => cells),
-      [],
-    )
     for (const item of items)
-      t.deepEqual(Object.keys(item).sort(), [
-        'absence',
-        'cells',
-        'href',
-        'id',
-        'level',
-        'name',
-        'personnelType',
-        'position',
-        'positionNumber',
-        'status',
-        'unit',
-        'unitId',
-      ])
+      t.is(
+        Object.keys(item).sort().join(' '),
+        'actions cells href id kind level name positionNumber positionTitle unit',
+      )
   }
 })
 
@@ -102,23 +89,32 @@ test('without a session, a browser is redirected to sign in and an API client ge
   t.is((await client.get('/personnel/officials')).status, 303)
 })
 
-test('the filters are served as a full page, or as a fragment for an htmx request', async (t) => {
+test('the filters keep the search, and offer the dates of the register and only the reader’s units', async (t) => {
   const {named, sign} = await register(t)
   const clerk = await sign(['agency-hr-clerk'], treasury)
-  const page = await clerk.get(`/personnel/officials/filters?unit=${named(treasury).id}&q=x`)
-  t.is(page.status, 200)
-  t.true(page.text.includes('<form class="form card" method="get" action="/personnel/officials">'))
-  t.true(page.text.includes('<input type="hidden" name="q" value="x">'))
-  t.true(page.text.includes(treasury))
-  t.false(page.text.includes(health))
-  const part = await clerk.get('/personnel/officials/filters', {'HX-Request': 'true'})
-  t.true(part.text.includes('<details class="list-filters" id="filters" open>'))
+  const {text} = await clerk.get(`/personnel/officials?panel=filters&unit=${named(treasury).id}&q=x`)
+  const panel = text.slice(text.indexOf('id="filters" open'))
+  for (const part of ['<input type="hidden" name="q" value="x">', 'name="asOf"', 'name="knownOn"', treasury])
+    t.true(panel.includes(part), part)
+  t.false(text.includes(health))
+  t.true(text.includes('formaction="/personnel/officials/search"'))
 })
 
-test('an export contains exactly the filtered list, and the trail records its row count and filters', async (t) => {
+test('the pages of the list lead forwards and back', async (t) => {
+  const {deps, named, sign} = await register(t)
+  for (let count = 0; count < 50; count++) await insertTestOfficial(deps, named(treasury).id)
+  const head = await sign(['hr-head'], province)
+  const read = async (address: string) => (await head.getJson(address)).json()
+  const first = await read('/personnel/officials')
+  const second = await read(first.pager.next)
+  t.like(second, {total: 53, items: {length: 3}, pager: {next: null}})
+  t.deepEqual((await read(second.pager.previous)).items, first.items)
+})
+
+test('the personnel workbook contains exactly the filtered list, and the trail records its row count and filters', async (t) => {
   const {deps, named, sign} = await register(t)
   const head = await sign(['hr-head'], province)
-  const url = new URL('/personnel/officials/export.xlsx', 'http://x')
+  const url = new URL('/personnel/officials/workbook/export.xlsx', 'http://x')
   url.searchParams.set('unit', named(treasury).id)
   url.searchParams.set('status', 'ปฏิบัติราชการ')
   const answer = await fetch(`${head.url}${url.pathname}${url.search}`, {
@@ -133,7 +129,7 @@ test('an export contains exactly the filtered list, and the trail records its ro
   )
   const [event] = await loadRecordEvents(deps.db, 'Unit', named(treasury).id)
   t.like(event, {type: 'personnel.official.exported', payload: {after: {rows: 1, status: 'ปฏิบัติราชการ'}}})
-  const csv = await head.get(`/personnel/officials/export.csv?q=${encodeURIComponent('คม')}`)
+  const csv = await head.get(`/personnel/officials/workbook/export.csv?q=${encodeURIComponent('คม')}`)
   t.is(csv.text.trim().split('\r\n').length, 2)
   t.true(csv.text.includes('คม'))
 })
@@ -146,7 +142,7 @@ test('a background export contains the officials in the requester’s scope when
   const {deps, named, sign} = await register(t)
   const clerk = await sign(['agency-hr-clerk'], treasury)
   const list = `status=${encodeURIComponent('ปฏิบัติราชการ')}`
-  const {location} = await clerk.post('/personnel/officials/export', {form: 'csv', list, submission: newId()})
+  const {location} = await clerk.post('/personnel/officials/workbook/export', {form: 'csv', list, submission: newId()})
   await insertTestOfficial(deps, named(treasury).id, {firstName: 'งาม'})
   await runJobs(deps)
   const made = (await clerk.getJson(location ?? '')).json()
@@ -158,18 +154,20 @@ test('a background export contains the officials in the requester’s scope when
   const [event] = await loadRecordEvents(deps.db, 'Unit', named(treasury).id)
   t.like(event, {type: 'personnel.official.exported', payload: {after: {rows: 2, status: 'ปฏิบัติราชการ'}}})
   const governor = await sign(['governor'], province)
-  t.is((await governor.post('/personnel/officials/export', {form: 'csv', submission: newId()})).status, 403)
+  t.is((await governor.post('/personnel/officials/workbook/export', {form: 'csv', submission: newId()})).status, 403)
 })
 
-test('the export link counts only the officials that the user may export, and is hidden from users who may not export', async (t) => {
+test('the workbook has only the officials that the user may export, and is hidden from users who may not export', async (t) => {
   const {sign, ids} = await register(t)
-  const clerk = (await (await sign(['agency-hr-clerk'], health, ids[0])).getJson('/personnel/officials')).json()
-  t.is(clerk.total, 2)
-  t.is(clerk.export[0].label, 'ไฟล์ Excel (บุคลากร 1 คน)')
+  const clerk = await sign(['agency-hr-clerk'], health, ids[0])
+  const page = (await clerk.getJson('/personnel/officials')).json()
+  t.is(page.total, 2)
+  for (const {href} of [page.export, page.menu.at(-2)])
+    t.deepEqual((await downloadWorkbookAsCsv(clerk, href)).text.match(/กมล|คม[ ,]/g)?.length, 1, href)
   const governor = await sign(['governor'], province)
   t.is((await governor.getJson('/personnel/officials')).json().export, null)
   t.is((await governor.get('/personnel/officials/export.xlsx')).status, 403)
-  t.is((await governor.get('/personnel/officials/export.csv')).status, 403)
+  t.is((await governor.get('/personnel/officials/workbook/export.csv')).status, 403)
 })
 
 test('the menu has no link to the officials list for a user who can see only their own record', async (t) => {

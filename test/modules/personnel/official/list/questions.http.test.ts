@@ -8,6 +8,7 @@ import {downloadWorkbookAsCsv} from '../../../../support/modules/integrity/trace
 import {insertTestLeave} from '../../../../support/modules/personnel/leave.ts'
 import {postOfficialCorrection} from '../../../../support/modules/personnel/official-form.ts'
 import {listStatusOrHtmlErrors, setUpStaffListOffice} from '../../../../support/modules/personnel/roster.ts'
+import {cellOf, type ListCell} from '../../../../support/pages/list-rows.ts'
 
 const staff = '/personnel/officials'
 const gone = 'พ้นจากราชการ'
@@ -37,17 +38,17 @@ test('filtering retirement dates by a fiscal year finds officials who retire at 
   const {id} = await add('งาม', {birthDate: '5/3/2510', enteredOn: '1/10/2540'})
   await postOfficialCorrection(hr, id, {status: gone, statusManner: 'change', statusSince: '1/11/2569'})
   const retiring = (from: string, to: string) =>
-    namesAt(hr, `${staff}?status=all&retiresOnFrom=${from}&retiresOnTo=${to}`)
+    namesAt(hr, `${staff}?status=all&from.lastDay=${from}&to.lastDay=${to}`)
   t.deepEqual(await retiring('1/10/2569', '30/9/2570'), ['กมล'])
   t.deepEqual(await retiring('1/10/2570', '30/9/2571'), ['ขจร'])
   t.deepEqual(await retiring('30/9/2570', '30/9/2570'), ['กมล'])
   t.deepEqual(await retiring('1/10/2570', '1/10/2571'), ['ขจร'])
-  const {counts} = await json(hr, `${staff}?status=in-service&countBy=retirementYear`)
-  t.like(counts.lines, [
+  const {summary} = await json(hr, `${staff}?status=in-service&countBy=retirementYear`)
+  t.like(summary.lines, [
     {label: '2570', count: 1},
     {label: '2571', count: 1},
   ])
-  t.deepEqual(await namesAt(hr, counts.lines[1].href), ['ขจร'])
+  t.deepEqual(await namesAt(hr, summary.lines[1].href), ['ขจร'])
 })
 
 test('an official on approved study leave has that status in the staff list, its status filter, its totals and the personnel file', async (t) => {
@@ -56,10 +57,13 @@ test('an official on approved study leave has that status in the staff list, its
   await insertTestLeave(deps, student.id, ['study', '2026-11-01', '2027-10-31'])
   await insertTestLeave(deps, (await add('ขจร')).id, ['study', '2026-11-01', '2027-10-31'], {state: 'waiting'})
   await insertTestLeave(deps, (await add('งาม')).id, ['study', '2025-11-01', '2026-10-31'])
-  t.like((await json(hr, staff)).items, [{absence: 'ลาศึกษาต่อ'}, {absence: ''}, {absence: ''}])
+  t.deepEqual(
+    (await json(hr, staff)).items.map((item: {cells: ListCell[]}) => cellOf(item, 'name').lines[0]?.text),
+    ['ลาศึกษาต่อ', undefined, undefined],
+  )
   t.deepEqual(await namesAt(hr, `${staff}?status=ลาศึกษาต่อ`), ['กมล'])
   t.deepEqual(await namesAt(hr, `${staff}?status=ปฏิบัติราชการ`), ['ขจร', 'งาม'])
-  t.like((await json(hr, `${staff}?countBy=status`)).counts.lines, [{count: 2}, {label: 'ลาศึกษาต่อ', count: 1}])
+  t.like((await json(hr, `${staff}?countBy=status`)).summary.lines, [{count: 2}, {label: 'ลาศึกษาต่อ', count: 1}])
   t.is((await json(hr, `${staff}/${student.id}`)).state.label, 'ลาศึกษาต่อ')
   t.regex((await hr.getJson(`${staff}/${student.id}/record`)).text, /ลาศึกษาต่อ/)
 })
@@ -84,10 +88,8 @@ test('sorting by a column shows that column, and the workbook has the same order
   t.deepEqual(await namesAt(hr, address), ['ขจร', 'กมล'])
   t.deepEqual(await listStatusOrHtmlErrors(await hr.get(address)), [])
   const page = await json(hr, address)
-  t.is(page.items[0].cells[0].text, '1 ต.ค. 2560')
-  t.regex((await downloadWorkbookAsCsv(hr, page.export[0].href)).text, /ขจร.*\n.*กมล/)
-  const saved = await hr.post('/personnel/lists/choice', {within: 'sort=positionSince', name: 'นานที่สุด'})
-  t.deepEqual(await namesAt(hr, saved.location ?? ''), ['ขจร', 'กมล'])
+  t.is(page.items[0].positionSince, '2017-10-01')
+  t.regex((await downloadWorkbookAsCsv(hr, page.export.href)).text, /ขจร.*\n.*กมล/)
 })
 
 test('a reader who may not see salary or age cannot sort or count by them, and HR’s view of salaries is recorded', async (t) => {
@@ -105,9 +107,9 @@ test('a reader who may not see salary or age cannot sort or count by them, and H
 test('a reader who may see only their own retirement date gets a notice that the figures exclude everyone else', async (t) => {
   const {hr, as, add, own} = await setUpStaffListOffice(t)
   const head = await as('unit-head', own, (await add('กมล')).id)
-  for (const address of [`${staff}/retirements`, `${staff}/retirements/print`]) {
-    t.regex((await json(head, address)).sentence, /เฉพาะของตนเอง/)
-    t.notRegex((await json(hr, address)).sentence, /เฉพาะของตนเอง/)
+  for (const address of [`${staff}/retirements`, `${staff}/retirements?print=all`]) {
+    t.regex((await json(head, address)).notes.join(), /เฉพาะของตนเอง/)
+    t.notRegex((await json(hr, address)).notes.join(), /เฉพาะของตนเอง/)
   }
 })
 
@@ -128,13 +130,14 @@ test('the filter by last training also finds those who were never trained, but o
   t.deepEqual(await namesAt(hr, untrained), ['ขจร', 'คมสัน'])
   t.deepEqual(await namesAt(hr, `${staff}?sort=lastTrainedOn`), ['ขจร', 'กมล', 'คมสัน'])
   t.deepEqual(await namesAt(hr, `${staff}?is.lastTrainedOn=(none)`), ['คมสัน'])
-  const {text} = await downloadWorkbookAsCsv(hr, (await json(hr, untrained)).export[0].href)
-  t.regex(text, /อบรมครั้งล่าสุด\n.*ขจร.*\n.*คมสัน.*ไม่มีประวัติการอบรม$/)
+  const {text} = await downloadWorkbookAsCsv(hr, (await json(hr, untrained)).export.href)
+  t.regex(text, /อบรมครั้งล่าสุด\n.*ขจร.*\n.*คมสัน.*,$/)
   t.is((await hr.get(`${staff}?notTrainedSince=31/2/2567`)).status, 422)
   const auditor = await as('auditor')
-  t.deepEqual(await namesAt(auditor, untrained), [])
+  t.is((await auditor.get(untrained)).status, 422)
   t.deepEqual(await namesAt(auditor, `${staff}?sort=lastTrainedOn`), ['กมล', 'ขจร', 'คมสัน'])
-  const offersFilter = async (client: Client) => (await client.get(`${staff}/filters`)).text.includes('notTrainedSince')
+  const offersFilter = async (client: Client) =>
+    (await client.get(`${staff}?panel=filters`)).text.includes('notTrainedSince')
   t.deepEqual([await offersFilter(hr), await offersFilter(auditor)], [true, false])
 })
 
@@ -150,7 +153,7 @@ test('the date of reaching a level changes with a promotion, but not with a move
   await postOfficialCorrection(hr, promoted.id, {...change, positionLevel: 'ชำนาญการพิเศษ'})
   const dates = async (query: string) =>
     (await json(hr, `${staff}?columns=levelSince${query}`)).items.map(
-      ({cells}: {cells: {text: string}[]}) => cells[0]?.text,
+      ({cells}: {cells: {text: string}[]}) => cells[1]?.text,
     )
   t.deepEqual((await dates('')).slice(0, 2), ['1 ต.ค. 2560', '5 ม.ค. 2570'])
   t.deepEqual((await dates('&asOf=2027-01-01')).slice(0, 2), ['1 ต.ค. 2560', '1 ต.ค. 2560'])

@@ -1,0 +1,133 @@
+// The list of those who have joined or left, the latest first.
+import {canSome} from '#core'
+import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
+import {fullName} from '#thai'
+import {choiceFilter, readFilters} from '#web/fields'
+import {exportMovementsJob} from '../abilities.ts'
+import {agencyColumn, rankedLevelNames} from '../list-columns.ts'
+import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
+import {listUnitAndSubunitIds, resolveOfficialScope} from '../official/list/list.ts'
+import {civilServant, formatPositionLevel, officialPath, officialsPath, personnelTypes} from '../official/official.ts'
+import {createFieldCheck} from '../roster/columns.ts'
+import {listReadableUnitOptions} from '../roster/roster.filter.ts'
+import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import {loadMovements, loadOrderedReasons, type Movement} from './movement.store.ts'
+import {
+  canListMovements,
+  directions,
+  findMovementReason,
+  movementReasons,
+  movementsPath,
+  type OrderedReasons,
+} from './movement.ts'
+
+const buildColumns = (
+  {ability, t}: ListRequest,
+  directory: UnitDirectory,
+  ordered: OrderedReasons,
+): ListColumn<Movement>[] => [
+  {
+    name: 'name',
+    label: t('personnel.official.name'),
+    value: ({name}) => `${name.firstName} ${name.surname}`,
+    text: ({name}) => fullName(name),
+    sortOnly: true,
+  },
+  {
+    name: 'direction',
+    label: t('movement.field.direction'),
+    value: (row) => row.direction,
+    ...translatedCodes(directions, 'movement.direction', t),
+    tone: (row) => (row.direction === 'joined' ? 'good' : 'neutral'),
+  },
+  {
+    name: 'reason',
+    label: t('movement.field.reason'),
+    value: (row) => findMovementReason(row.official, row, ordered, ability),
+    ...translatedCodes(movementReasons, 'movement.reason', t),
+    unrecordedLabel: t('movement.noReason'),
+  },
+  {name: 'servedOn', label: t('movement.field.servedOn'), kind: 'day', value: (row) => row.servedOn},
+  {name: 'effectiveOn', label: t('movement.field.effectiveOn'), kind: 'day', value: (row) => row.day},
+  agencyColumn(directory, (row) => row.unitId, t),
+  {name: 'kind', label: t('roster.field.kind'), value: (row) => row.kind, order: personnelTypes},
+  {
+    name: 'positionTitle',
+    label: t('roster.field.positionTitle'),
+    value: ({posting}) => posting?.positionTitle ?? null,
+    under: 'name',
+  },
+  {
+    name: 'level',
+    label: t('roster.field.level'),
+    value: ({kind, posting}) =>
+      (posting && formatPositionLevel(posting.positionType, posting.positionLevel)) ??
+      (kind === civilServant ? null : notApplicable),
+    order: rankedLevelNames,
+    notApplicableLabel: t('roster.noLevel'),
+    under: 'name',
+  },
+]
+
+export const movementList = defineList<Movement>({
+  path: movementsPath,
+  title: 'movement.title',
+  allows: canListMovements,
+  isGrouped: true,
+  exports: {allows: (ability) => canSome(ability, 'export', 'Official'), job: exportMovementsJob},
+  area: 'people',
+  reports: [
+    {
+      title: 'movement.reports.thisYear',
+      query: {'in.servedOn': 'thisFiscalYear'},
+      keywords: 'เข้าใหม่ บรรจุ ลาออก พ้นจากราชการ โอน ย้าย joiners leavers turnover',
+    },
+    {
+      title: 'movement.reports.byAgency',
+      query: {'in.servedOn': 'thisFiscalYear', countBy: 'agency,direction'},
+      keywords: 'เข้าออก turnover',
+    },
+    {
+      title: 'movement.reports.leavers',
+      query: {'is.direction': 'left', 'in.servedOn': 'last3FiscalYears', countBy: 'servedOn:quarter,reason'},
+      keywords: 'ลาออก เกษียณ สูญเสียกำลังคน resignations attrition',
+    },
+  ],
+  async open(request) {
+    const {deps, ability, query, today, purpose, t} = request
+    const {moves} = readFilters(query, {moves: choiceFilter(['with'])})
+    const unit = query.unit ?? ''
+    const directory = await unitDirectory(deps.db)
+    const {units} = resolveOfficialScope(ability, purpose === 'export' ? 'export' : 'read')
+    const may = createFieldCheck(ability)
+    const listed = new Set(
+      (unit ? listUnitAndSubunitIds(directory, unit) : [...directory.keys()]).filter(
+        (id) => (units?.includes(id) ?? true) && may({id: '', unitToday: id}, 'enteredOn'),
+      ),
+    )
+    const {movements, undated} = await loadMovements(deps.db, today)
+    const lacking = undated.filter((id) => listed.has(id)).length
+    return {
+      columns: buildColumns(request, directory, await loadOrderedReasons(deps.db, ability)),
+      readAll: () => movements.filter((row) => listed.has(row.unitId) && (moves || row.reason !== 'other-agency')),
+      shown: ['name', 'positionTitle', 'level', 'direction', 'reason', 'servedOn', 'effectiveOn', 'agency', 'kind'],
+      href: ({official: {id, unitId}}) => (may({id, unitToday: unitId}, 'id') ? officialPath(id) : null),
+      search: {},
+      filters: () => [
+        {name: 'unit', label: 'personnel.official.unit', options: listReadableUnitOptions(ability, directory, unit)},
+        {
+          name: 'moves',
+          label: 'movement.moves.label',
+          options: [{value: 'with', label: t('movement.moves.with')}],
+          blank: 'movement.moves.without',
+        },
+      ],
+      notes: [t('movement.note.year'), ...(lacking > 0 ? [t('movement.note.undated', {count: lacking})] : [])],
+      page: () => ({
+        above: [{label: t('personnel.official.list.title'), href: officialsPath}],
+        lead: t(moves ? 'movement.leadWithMoves' : 'movement.lead'),
+      }),
+      exportEventOf: createOfficialExportEventBuilder(ability, unit, directory),
+    }
+  },
+})

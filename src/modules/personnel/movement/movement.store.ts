@@ -1,0 +1,143 @@
+import {type Ability, cached, type Reader, rawQuery, visible, yieldToEventLoop} from '#core'
+import {pluckIds} from '#lib'
+import {addDays, type Day} from '#thai'
+import type {OfficialNameParts} from '../entry/name-history.ts'
+import {loadFormerNameLookup} from '../official/moment/moment.names.ts'
+import {leftServiceStatus, resolveOfficialStatus} from '../official/official-status.ts'
+import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import {
+  type DatedStatus,
+  listServiceChanges,
+  type MovementReason,
+  type OrderedReasons,
+  orderedReasonKey,
+  orderedReasons,
+  type ServiceChange,
+} from './movement.ts'
+
+/** Loads the statuses up to a day, earliest first, of the officials who have been out of service at some time. */
+export const loadStatusesOfLeavers = cached(async (db: Reader, day: Day) => {
+  const text = `select official_id as officialId, valid_from as validFrom, status, is_elsewhere as isElsewhere
+    from official_status where official_id in (select official_id from official_status where status = ?)
+    and superseded_at is null and coalesce(valid_from, '') <= ? order by valid_from, id`
+  const rows = await rawQuery<DatedStatus & {officialId: string}>(db, text, [leftServiceStatus, day])
+  return Map.groupBy(rows, ({officialId}) => officialId)
+})
+
+export const loadOrderedReasons = cached(async (db: Reader, ability: Ability): Promise<OrderedReasons> => {
+  const lines = await db
+    .selectFrom('personnelOrder')
+    .innerJoin('personnelOrderLine as line', 'line.orderId', 'personnelOrder.id')
+    .select(['line.officialId', 'line.action', 'personnelOrder.effectiveOn'])
+    .where('personnelOrder.state', 'in', ['applied', 'in-force'])
+    .where('personnelOrder.kind', 'not in', ['salary', 'special-pay'])
+    .where('line.action', 'in', orderedReasons)
+    .where(visible(ability, 'read', 'Order', 'personnelOrder'))
+    .orderBy('line.id')
+    .execute()
+  return new Map(lines.map((it) => [orderedReasonKey(it.officialId, it.effectiveOn), it.action as MovementReason]))
+})
+
+type Official = OfficialNameParts & {
+  id: string
+  enteredOn: Day
+  retiresOn: Day | null
+  personnelType: string
+  unitId: string
+}
+
+type Posting = Record<'positionTitle' | 'positionType' | 'positionLevel' | 'formerPersonnelType', string | null> & {
+  officialId: string
+  validFrom: Day | null
+  unitId: string
+}
+
+/** `servedOn` is the first or the last day in service. The name, the unit and the posting are those of that day. */
+export type Movement = ServiceChange & {
+  id: string
+  official: Official
+  name: OfficialNameParts
+  servedOn: Day
+  unitId: string
+  kind: string
+  posting: Posting | null
+}
+
+/** The staff of a unit that is merged into another one have not moved. */
+const listAgencyChanges = (postings: readonly Posting[], directory: UnitDirectory): ServiceChange[] =>
+  postings.flatMap(({validFrom: day, unitId}, at): ServiceChange[] => {
+    const from = directory.get(postings[at - 1]?.unitId ?? '')
+    if (!day || !from || from.closedOn === day || from.officeId === directory.get(unitId)?.officeId) return []
+    return (['left', 'joined'] as const).map((direction) => ({day, direction, reason: 'other-agency'}))
+  })
+
+const batchSize = 2000
+
+/** Loads the officials after an id with their postings, earliest first and one for each date. */
+async function loadBatch(db: Reader, after: string, today: Day) {
+  const officials = await rawQuery<Official>(
+    db,
+    `select id, title, first_name as firstName, surname, entered_on as enteredOn, retires_on as retiresOn,
+      personnel_type as personnelType, unit_id as unitId from official where id > ? order by id limit ${batchSize}`,
+    [after],
+  )
+  const rows = await rawQuery<Posting>(
+    db,
+    `select official_id as officialId, valid_from as validFrom, unit_id as unitId, position_title as positionTitle,
+      position_type as positionType, position_level as positionLevel, former_personnel_type as formerPersonnelType
+      from official_posting where official_id > ? and official_id <= ? and superseded_at is null
+      and coalesce(valid_from, '') <= ? order by official_id, valid_from, id`,
+    [after, officials.at(-1)?.id ?? '', today],
+  )
+  const latest = rows.filter(
+    ({officialId, validFrom}, at) => rows[at + 1]?.officialId !== officialId || rows[at + 1]?.validFrom !== validFrom,
+  )
+  return {officials, postings: Map.groupBy(latest, ({officialId}) => officialId)}
+}
+
+/**
+ * Loads all movements up to today, latest first, without checking permissions. `undated` has the units of the
+ * officials who have left on a date that is not recorded.
+ */
+export const loadMovements = cached(async (db: Reader, today: Day) => {
+  const directory = await unitDirectory(db)
+  const statuses = await loadStatusesOfLeavers(db, today)
+  const movements: Movement[] = []
+  const undated: string[] = []
+  for (let after: string | undefined = ''; after !== undefined; await yieldToEventLoop()) {
+    const {officials, postings} = await loadBatch(db, after, today)
+    const nameOf = await loadFormerNameLookup(db, pluckIds(officials))
+    for (const official of officials.filter(({enteredOn}) => enteredOn <= today)) {
+      const own = postings.get(official.id) ?? []
+      const history = statuses.get(official.id) ?? []
+      const changes = listServiceChanges(official.enteredOn, history)
+      const last = history.at(-1)
+      if (last && changes.length === 0 && resolveOfficialStatus(last) === leftServiceStatus)
+        undated.push(official.unitId)
+      const wasServing = ({day}: ServiceChange) => {
+        const change = changes.findLast((each) => each.day <= day)
+        return change?.direction === 'joined' && change.day < day
+      }
+      for (const {day, direction, reason} of [...changes, ...listAgencyChanges(own, directory).filter(wasServing)]) {
+        const servedOn = direction === 'left' ? addDays(day, -1) : day
+        const posting = own.findLast(({validFrom}) => (validFrom ?? '') <= servedOn) ?? null
+        // The earliest posting also gives the unit of the time before its start date.
+        const known = posting ?? own[0]
+        movements.push({
+          id: `${official.id} ${day} ${direction}`,
+          day,
+          direction,
+          reason,
+          official,
+          name: nameOf(official.id, servedOn) ?? official,
+          servedOn,
+          unitId: known?.unitId ?? official.unitId,
+          kind: known?.formerPersonnelType ?? official.personnelType,
+          posting,
+        })
+      }
+    }
+    after = officials[batchSize - 1]?.id
+  }
+  return {movements: movements.sort((a, b) => (a.day === b.day ? 0 : a.day < b.day ? 1 : -1)), undated}
+})

@@ -1,0 +1,228 @@
+// The reports on staff: headcounts, movements, retirements, contracts and probations.
+import type {Deps} from '#core'
+import type {Day} from '#thai'
+import {band, type ExpectedReports, fiscalQuarter, fiscalYear, tally} from './expected.ts'
+
+type Db = Deps['db']
+
+const account = 'hr-head'
+const left = 'พ้นจากราชการ'
+
+const shift = (day: Day, days: number) => new Date(Date.parse(day) + days * 86_400_000).toISOString().slice(0, 10)
+const wholeYears = (from: Day, to: Day) =>
+  Number(to.slice(0, 4)) - Number(from.slice(0, 4)) - Number(to.slice(5) < from.slice(5))
+
+/** Reads each official with the agency of today, and with lookups of the status and the posting on any day. */
+async function readOfficials(db: Db) {
+  const units = new Map((await db.selectFrom('unit').selectAll().execute()).map((unit) => [unit.id, unit]))
+  function agencyOf(id: string | undefined): string | null {
+    const unit = units.get(id ?? '')
+    return unit?.parentId && ['group', 'audit-unit'].includes(unit.kind) ? agencyOf(unit.parentId) : (unit?.id ?? null)
+  }
+  const statuses = Map.groupBy(
+    await db
+      .selectFrom('officialStatus')
+      .selectAll()
+      .where('supersededAt', 'is', null)
+      .orderBy('validFrom')
+      .orderBy('id')
+      .execute(),
+    ({officialId}) => officialId,
+  )
+  const postings = Map.groupBy(
+    await db
+      .selectFrom('officialPosting')
+      .selectAll()
+      .where('supersededAt', 'is', null)
+      .orderBy('validFrom')
+      .orderBy('id')
+      .execute(),
+    ({officialId}) => officialId,
+  )
+  return (await db.selectFrom('official').selectAll().execute()).map((row) => {
+    const statusOn = (day: Day) => statuses.get(row.id)?.findLast(({validFrom}) => (validFrom ?? '') <= day)
+    const postingOn = (day: Day) => postings.get(row.id)?.findLast(({validFrom}) => (validFrom ?? '') <= day)
+    return {
+      ...row,
+      agency: agencyOf(row.unitId),
+      statusOn,
+      postingOn,
+      days: [
+        ...new Set([row.enteredOn, ...(statuses.get(row.id) ?? []).flatMap(({validFrom}) => validFrom ?? [])]),
+      ].sort(),
+      servesOn: (day: Day) => row.enteredOn <= day && statusOn(day)?.status !== left,
+      agencyOn: (day: Day) => agencyOf(postingOn(day)?.unitId),
+      firstAgency: agencyOf(postings.get(row.id)?.[0]?.unitId ?? row.unitId),
+    }
+  })
+}
+
+type Official = Awaited<ReturnType<typeof readOfficials>>[number]
+
+const readStaff = async (db: Db, today: Day) =>
+  (await readOfficials(db)).filter(({status, enteredOn}) => status !== left && enteredOn <= today)
+
+const countStaff = (keysOf: (row: Official, today: Day) => (string | number | null)[]) => ({
+  account,
+  calculate: async (db: Db, today: Day) => tally(await readStaff(db, today), (row) => keysOf(row, today)),
+})
+
+function levelOf({personnelType, positionType, positionLevel}: Official): string | null {
+  if (positionLevel === null) return personnelType === 'ข้าราชการ' ? null : 'none'
+  return ['ต้น', 'สูง'].includes(positionLevel) ? `${positionType}ระดับ${positionLevel}` : positionLevel
+}
+
+const sexOf = ({sex, title}: Official) =>
+  sex ?? (['นาย', 'Mr'].includes(title) ? 'ชาย' : /^(นาง|Mrs|Miss|Ms)|หญิง$/.test(title) ? 'หญิง' : null)
+
+/** Service elsewhere counts, and the days after leaving the service do not. */
+function yearsOfService({enteredOn, days, statusOn}: Official, today: Day): number {
+  const passed = days.filter((day) => day >= enteredOn && day <= today)
+  const daysOut = passed.reduce((sum, day, at) => {
+    const row = statusOn(day)
+    const isOut = row?.status === left && row.isElsewhere === null
+    return isOut ? sum + (Date.parse(passed[at + 1] ?? today) - Date.parse(day)) / 86_400_000 : sum
+  }, 0)
+  return wholeYears(shift(enteredOn, daysOut), today)
+}
+
+const educationWords = {
+  doctor: /ปริญญาเอก|ดุษฎีบัณฑิต|\.ด\./,
+  master: /ปริญญาโท|มหาบัณฑิต|\.ม\./,
+  bachelor: /^ปริญญาตรี|บัณฑิต|\.บ\./,
+  diploma: /ปวส|ปวท|อนุปริญญา|ต่ำกว่าปริญญา/,
+  vocational: /ปวช/,
+  secondary: /มัธยม|^ม\.\s?\d/,
+  primary: /ประถม|^ป\.\s?\d/,
+}
+
+async function readMovements(db: Db, today: Day) {
+  const lines = await db
+    .selectFrom('personnelOrderLine')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'orderId')
+    .select(['officialId', 'action', 'effectiveOn'])
+    .where('state', 'in', ['applied', 'in-force'])
+    .where('action', 'in', ['retire', 'resign', 'end-contract', 'probation-failed', 'put-out', 'remove-pending'])
+    .execute()
+  return (await readOfficials(db)).flatMap(({id, days, servesOn, statusOn, retiresOn, agencyOn, firstAgency}) =>
+    days
+      .filter((day) => day <= today && servesOn(day) !== servesOn(shift(day, -1)))
+      .map((day) => {
+        const direction = servesOn(day) ? 'joined' : 'left'
+        const servedOn = servesOn(day) ? day : shift(day, -1)
+        const ordered = lines.findLast((line) => line.officialId === id && line.effectiveOn === day)?.action
+        const reason =
+          statusOn(day)?.isElsewhere === 1 ? 'move-out' : (ordered ?? (retiresOn && retiresOn <= day ? 'retire' : null))
+        return {id: `${id} ${day} ${direction}`, direction, servedOn, reason, agency: agencyOn(servedOn) ?? firstAgency}
+      }),
+  )
+}
+
+const readThisYear = async (db: Db, today: Day) =>
+  (await readMovements(db, today)).filter(({servedOn}) => fiscalYear(servedOn) === fiscalYear(today))
+
+export const expectedStaffReports: ExpectedReports = {
+  'roster.reports.headcount': countStaff((row) => [row.agency, row.personnelType]),
+  'roster.reports.headcountAtYearEnd': {
+    account,
+    async calculate(db, today) {
+      const day = `${fiscalYear(today) - 544}-09-30`
+      const staff = (await readOfficials(db)).filter(({servesOn}) => servesOn(day))
+      return tally(staff, (row) => [row.agencyOn(day), row.postingOn(day)?.formerPersonnelType ?? row.personnelType])
+    },
+  },
+  'roster.reports.byLevel': countStaff((row) => [levelOf(row)]),
+  'roster.reports.byAge': countStaff((row, today) => [
+    band(wholeYears(row.birthDate, today), [25, 30, 35, 40, 45, 50, 55, 60]),
+    sexOf(row),
+  ]),
+  'roster.reports.byService': countStaff((row, today) => [
+    band(yearsOfService(row, today), [5, 10, 15, 20, 25, 30, 35]),
+    row.personnelType,
+  ]),
+  'roster.reports.byEducation': {
+    account,
+    async calculate(db, today) {
+      const degrees = await db
+        .selectFrom('officialEntry')
+        .selectAll()
+        .where('kind', '=', 'education')
+        .where('supersededAt', 'is', null)
+        .execute()
+      return tally(await readStaff(db, today), ({id, education, personnelType}) => {
+        const own = degrees.filter(({officialId, validFrom}) => officialId === id && (validFrom ?? '') <= today)
+        const levels = own.map(({details}) => JSON.parse(details).educationLevel)
+        const highest = Object.entries(educationWords).find(
+          ([level, words]) => levels.includes(level) || words.test(education ?? ''),
+        )
+        return [highest?.[0] ?? (education && 'other'), personnelType]
+      })
+    },
+  },
+  'roster.reports.salaries': {
+    account,
+    calculate: async (db, today) =>
+      tally(
+        await readStaff(db, today),
+        ({agency}) => [agency],
+        ({salary}) => salary,
+      ),
+  },
+  'roster.reports.longestInLevel': {
+    account,
+    calculate: async (db, today) =>
+      (await readStaff(db, today)).filter((row) => levelOf(row) !== 'none').map(({id}) => id),
+  },
+  'movement.reports.thisYear': {
+    account,
+    calculate: async (db, today) => (await readThisYear(db, today)).map(({id}) => id),
+  },
+  'movement.reports.byAgency': {
+    account,
+    calculate: async (db, today) => tally(await readThisYear(db, today), ({agency, direction}) => [agency, direction]),
+  },
+  'movement.reports.leavers': {
+    account,
+    async calculate(db, today) {
+      const leavers = (await readMovements(db, today)).filter(
+        ({direction, servedOn}) => direction === 'left' && fiscalYear(servedOn) > fiscalYear(today) - 3,
+      )
+      return tally(leavers, ({servedOn, reason}) => [fiscalQuarter(servedOn), reason])
+    },
+  },
+  'personnel.retirement.report': {
+    account,
+    async calculate(db, today) {
+      const retirees = (await readOfficials(db)).flatMap(({status, agency, retiresOn}) =>
+        status !== left && retiresOn ? {agency, year: fiscalYear(shift(retiresOn, -1))} : [],
+      )
+      const soon = retirees.filter(({year}) => year >= fiscalYear(today) && year < fiscalYear(today) + 5)
+      return tally(soon, ({agency, year}) => [agency, year])
+    },
+  },
+  'personnel.contract.report': {
+    account,
+    async calculate(db, today) {
+      const [year = 0, month = 0] = today.split('-').map(Number)
+      const cutoff = new Date(Date.UTC(year, month + 5, 1)).toISOString().slice(0, 8) + today.slice(8)
+      const contracts = await db
+        .selectFrom('officialEntry')
+        .selectAll()
+        .where('kind', '=', 'contract')
+        .where('supersededAt', 'is', null)
+        .execute()
+      return (await readOfficials(db)).flatMap(({id, status, personnelType}) => {
+        const ends = contracts.flatMap(({officialId, validTo}) => (officialId === id && validTo) || [])
+        const isDue = ends.length > 0 && ends.every((day) => day <= cutoff)
+        return isDue && status !== left && personnelType === 'พนักงานราชการ' ? id : []
+      })
+    },
+  },
+  'personnel.probation.report': {
+    account,
+    calculate: async (db) =>
+      (await readOfficials(db))
+        .filter((row) => row.onProbationSince && row.status !== left && row.personnelType === 'ข้าราชการ')
+        .map(({id}) => id),
+  },
+}
