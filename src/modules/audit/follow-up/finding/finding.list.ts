@@ -26,6 +26,7 @@ export const engagementFindingList = defineList<Row, EngagementRow>({
   load: loadInspectableEngagement,
   isGrouped: false,
   exports: false,
+  view: 'audit/finding/index',
   pageSize: 200,
   async open(request, engagement) {
     const {deps, ability, today, t} = request
@@ -68,7 +69,7 @@ export const engagementFindingList = defineList<Row, EngagementRow>({
           {label: t('finding.engagements'), href: engagementsPath},
           {label: engagement.title, href: engagementPath(engagement.id)},
         ],
-        tabs: engagementTabs(engagement, request, 'findings'),
+        slots: {engagementTabs: engagementTabs(engagement, request, 'findings')},
         lead: t('finding.list.lead', {count: rows.length, incomplete: rows.filter(missingOf).length}),
         add: addCommon || addOne,
         links: [addCommon && addOne],

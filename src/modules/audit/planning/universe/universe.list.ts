@@ -108,7 +108,8 @@ export const universeList = defineList<UniverseRow>({
     }
 
     return {
-      title: t('audit.universe.ofYear', {year}),
+      // The page of rows states the year in its lead, which a table and a workbook lack.
+      ...((purpose === 'export' || query.countBy) && {title: t('audit.universe.ofYear', {year})}),
       sheetName: t('audit.yearSheet', {year}),
       columns: await buildUniverseColumns(request, year, basis),
       shown: ['name', 'agency', 'kind', 'source', 'budget', 'lastAuditedOn', 'risk'],
