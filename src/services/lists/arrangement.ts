@@ -49,6 +49,15 @@ export const listFilteredColumnNames = (query: ListQuery): string[] =>
     ([parameter, value]) => (value && filterParameter.exec(parameter)?.[2]?.split(':')[0]) || [],
   )
 
+/**
+ * Whether an address limits one of these columns to a range or a period. A selected group does not count, because a
+ * table's cell must open the rows that it has counted.
+ */
+export const hasColumnRange = (query: ListQuery, columnNames: readonly string[]): boolean =>
+  listFilteredColumnNames(
+    Object.fromEntries(Object.entries(query).filter(([parameter]) => !/^(is|not)\./.test(parameter))),
+  ).some((name) => columnNames.includes(name))
+
 export const isArrangementParameter = (name: string): boolean =>
   ['sort', 'countBy', 'measure', 'columns', 'uncounted'].includes(name) || isColumnFilterParameter(name)
 

@@ -1,6 +1,6 @@
 // Lists: the page, filters, tables, charts, print and export of each follow from one declaration.
 export {arrangeListRows} from './arranged-data.ts'
-export {isColumnFilterParameter, listFilteredColumnNames} from './arrangement.ts'
+export {hasColumnRange, isColumnFilterParameter, listFilteredColumnNames} from './arrangement.ts'
 export {readCellData} from './cells.ts'
 export {applyFilterFormFields} from './filter-fields.ts'
 export type {ListSource as FormerListSource} from './former/arrange-rows.ts'

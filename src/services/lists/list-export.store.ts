@@ -1,11 +1,10 @@
-import type {Reader} from '#core'
-import type {SpreadsheetExport} from './sheet.ts'
+import type {NewEvent, Reader} from '#core'
 
 /**
  * Returns the builder of a list's export event. The event belongs to the province, because the trail shows only the
  * events of a record. It holds the number of rows and no filter, because a search word can be a name.
  */
-export async function buildListExportEvent(db: Reader, type: string, more = {}): Promise<SpreadsheetExport['eventOf']> {
+export async function buildListExportEvent(db: Reader, type: string, more = {}): Promise<(rows: number) => NewEvent> {
   const province = await db
     .selectFrom('unit')
     .select('id')
