@@ -8,7 +8,7 @@ import {
   buildDocketQueryValues,
   listDocketsOnPage,
 } from '#modules/integrity/docket/list/list.store.ts'
-import {type DocketListName, parseDocketListQuery} from '#modules/integrity/docket/list/list.ts'
+import {type DocketListName, parseDocketListQuery, parseDocketSearch} from '#modules/integrity/docket/list/list.ts'
 import {syncDocketAccess} from '#modules/integrity/docket/watch/watch.ts'
 import {findAccountActor} from '#services/accounts'
 import {addDays} from '#thai'
@@ -79,28 +79,25 @@ const measuredLists: [DocketListName, Record<string, string>][] = [
   ['complaints', {}],
   ['cases', {state: 'all'}],
   ['complaints', {year: '2565'}],
-  ['complaints', {q: 'สมชาย1234'}],
+  ['complaints', {words: 'สมชาย1234'}],
 ]
 const {db} = deps
 const queries = countQueries(deps)
 for (const [name, who] of Object.entries({head, officer, governor, investigator})) {
   const ability = await deps.abilityOf((await findAccountActor(db, who.accountId, today)) as never)
   for (const [list, query] of measuredLists) {
-    const wanted = parseDocketListQuery(list, query)
+    const wanted = query.words ? parseDocketSearch(query.words) : parseDocketListQuery(list, query)
     const path = `/integrity/${list}?${new URLSearchParams(query)}`
+    const openPage = () => (query.words ? who.post(`/integrity/${list}`, query) : who.get(path))
     const {sql, parameters} = buildDocketListQuery(db, ability, wanted, buildDocketQueryValues(wanted)).compile()
-    const acts = [
-      () => listDocketsOnPage(db, ability, wanted),
-      () => rawQuery(db, sql, parameters),
-      () => who.get(path),
-    ]
+    const acts = [() => listDocketsOnPage(db, ability, wanted), () => rawQuery(db, sql, parameters), openPage]
     const taken = acts.map((): number[] => [])
     // Each action runs twice in a row, because its first run is slowed by the preceding action.
     for (let round = 0; round < rounds; round++)
       for (const [at, act] of acts.entries()) taken[at]?.push(Math.min(await timeOf(act), await timeOf(act)))
     const [own = 0, bare = 0, page = 0] = taken.map(median)
     queries.reset()
-    await who.get(path)
+    await openPage()
     const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page ${page.toFixed(1)} ms in ${queries.count()} queries`
     reportBenchmark({
       name: `${decodeURI(path)} as ${name} / its SQL`,

@@ -263,9 +263,8 @@ test('modules and services do not render a list view with a pager, filters or an
     // An agency's page has several tables, and the ranking of risks is under their heat map.
     'src/modules/audit/follow-up/auditee/notice.routes.ts',
     'src/modules/audit/planning/risk/risk-assessment.routes.ts',
-    // Exception: this list has no route of its own. It is shown at a complaint case's URL after that case has been
-    // destroyed.
-    'src/modules/integrity/disposal/destroyed.routes.ts',
+    // The deadlines of dockets are an agenda with a card for each day, and not a table.
+    'src/modules/integrity/clock/clock.routes.ts',
     // The previews of two imports page their rows among other content, and the establishment table has subtotals.
     'src/modules/personnel/order/annex/annex.routes.ts',
     'src/modules/personnel/position/establishment.routes.ts',

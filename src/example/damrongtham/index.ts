@@ -2,10 +2,10 @@
 // spread over the last fiscal year and this one.
 
 import {type Caller, consoleActor, type Deps, transact} from '#core'
-import {type CentreLists, loadCentreOptionLists} from '#modules/damrongtham/lists.ts'
 import {createMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {closeLockedMatter} from '#modules/damrongtham/notification/closing.actions.ts'
+import {type CentreLists, loadCentreOptionLists} from '#modules/damrongtham/option-lists.ts'
 import {upsertExternalNumber} from '#modules/damrongtham/outside/outside.actions.ts'
 import {parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {recordPaperReport} from '#modules/damrongtham/report/sent-report.actions.ts'

@@ -67,6 +67,7 @@ export const damrongtham: Module = {
     link.referralNav,
   ],
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   portal: {
     ...petitionPortal,
     senderOf: findMatterByReceiptHash,

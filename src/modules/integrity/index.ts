@@ -60,6 +60,7 @@ export const integrity: Module = {
   ties: async (...args) =>
     Object.assign({}, ...(await Promise.all([loadIntegrityActorLinks(...args), loadAgendaExclusions(...args)]))),
   pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   records: {
     ...docketRecords,
     ...accusedRecordKinds,

@@ -36,6 +36,7 @@ export const privacy: Module = {
     },
   ],
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   records: {...processingActivities.record, ...dataRequests.record, ...breaches.record},
   invariants: [requestDateOrder, breachStepOrder],
   listeners: (deps) => [createDeadlineListener(deps)],

@@ -1,16 +1,17 @@
-import {canSome, type Deps, translator} from '#core'
+import {type Deps, translator} from '#core'
 import {pageHead, type Routes, show, translatorFor} from '#web'
 import {processingActivityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
 import {type PrivacyCardBuilder, privacyPath} from './privacy.ts'
 import {buildPendingDataRequestsCard} from './request/request.page.ts'
-import {retentionPageHead, retentionPath, retentionPeriodSubject} from './retention/retention.ts'
+import {buildRetentionPageParts, canReadRetention, retentionPath} from './retention/retention.ts'
 
 const retentionCard: PrivacyCardBuilder = async (_deps, {ability}, lang) => {
-  if (!canSome(ability, 'read', retentionPeriodSubject)) return null
-  const {title, lead, tabs} = retentionPageHead('retention', translator(lang))
+  if (!canReadRetention(ability)) return null
+  const t = translator(lang)
+  const {lead, tabs} = buildRetentionPageParts('retention', t)
   const items = tabs.slice(1).map(({label, href}) => ({label, href, note: null, tone: 'neutral'}))
-  return {title, lead, href: retentionPath, items}
+  return {title: t('retention.many'), lead, href: retentionPath, items}
 }
 
 const cards: PrivacyCardBuilder[] = [breachCard, buildPendingDataRequestsCard, processingActivityCard, retentionCard]

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import * as fc from 'fast-check'
-import {systemActor, transact} from '#core'
+import {systemActor, transact, translator} from '#core'
 import {findRootUnitId} from '#modules/compliance'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
 import {parseReportPeriod} from '#modules/damrongtham/report/report.ts'
@@ -233,12 +233,13 @@ test('a retention period cannot be below the legal minimum, and extending it als
     [dpo, `${privacyRootPath}/retention/matter`],
   ] as const)
     t.regex((await who.get(page)).text, /งานสารบรรณ.{0,40}ยังไม่ได้ตรวจสอบกับตัวบท/, page)
-  const {kinds} = (await head.getJson(`${privacyRootPath}/retention`)).json()
-  const of = Object.fromEntries(kinds.map((row: Record<string, string>) => [row.kind, [row.period, row.way]]))
-  t.like(of, {matter: ['15 ปี', 'list'], docket: ['10 ปี', 'list'], order: ['ตลอดไป', 'never']})
+  const {items: kinds} = (await head.getJson(`${privacyRootPath}/retention`)).json()
+  const of = Object.fromEntries(kinds.map((row: Record<string, string>) => [row.id, [row.period, row.way]]))
+  const [byList, never] = ['list', 'never'].map((way) => translator('th')(`retention.way.${way}`))
+  t.like(of, {matter: ['15 ปี', byList], docket: ['10 ปี', byList], order: ['ตลอดไป', never]})
   const ending = shipped.kinds.filter(({years, lister}) => years && lister).map(({kind}) => kind)
   t.deepEqual(
-    [listDisposableRecordTypes(deps), kinds.filter(({way}: never) => way === 'list').map(({kind}: never) => kind)],
+    [listDisposableRecordTypes(deps), kinds.filter(({way}: never) => way === byList).map(({id}: never) => id)],
     [ending, ending],
   )
 })

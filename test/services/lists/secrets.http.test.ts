@@ -94,6 +94,21 @@ test('sorted lists and counts hide a secret item’s resolution and tasks from t
   }
 })
 
+async function readSortedAndCounted(client: Client, path: string) {
+  const {columns, arrange} = (await client.getJson(`${path}&panel=count`)).json()
+  const groups: (Link & {links: Link[]})[] = arrange?.panel.groups ?? []
+  const links = [...columns.map(({sort}: {sort: Link}) => sort), ...groups.map((group) => group.links[0] ?? group)]
+  const totals = new Set<number>()
+  let text = (await client.getJson(`${path}&panel=filters`)).text
+  for (const {href} of links) {
+    const answer = await client.getJson(href)
+    const page = answer.json()
+    totals.add(page.summary?.total.count ?? page.items.length)
+    text += answer.text + (page.export ? (await downloadWorkbookAsCsv(client, page.export.href)).text : '')
+  }
+  return {totals: [...totals], text}
+}
+
 test('sorted lists and counts include only the complaints and cases that the reader works on', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
@@ -109,7 +124,7 @@ test('sorted lists and counts include only the complaints and cases that the rea
         (await client.getJson(path)).json().items.map(({id}: {id: string}) => id)
       const own = await idsFor(reader)
       const hidden = (await idsFor(other)).filter((id) => !own.includes(id))
-      const {totals, text} = await readArrangements(reader, path)
+      const {totals, text} = await readSortedAndCounted(reader, `${path}&uncounted=with`)
       t.deepEqual(totals, [own.length], path)
       t.deepEqual(
         [...own, ...hidden].filter((id) => text.includes(id)),
@@ -129,8 +144,8 @@ test('for a petition handed over to HR, sorting does not reveal its hidden title
   const read = async (query: string) => (await officer.getJson(`/damrongtham/matters?${query}`)).json()
   t.like((await read('sort=title')).items, [{title: 'ขอถนน'}, {title: 'งบซ่อมฝาย'}, {title: null}])
   t.like((await read('sort=-title')).items, [{title: 'งบซ่อมฝาย'}, {title: 'ขอถนน'}, {title: null}])
-  for (const column of ['topic', 'district']) {
-    const lines: Count[] = (await read(`countBy=${column}`)).counts.lines
+  for (const column of ['topic', 'district', 'subdistrict', 'channel', 'nature', 'importance', 'urgent', 'agency']) {
+    const lines: Count[] = (await read(`countBy=${column}&uncounted=with`)).summary.lines
     t.deepEqual(
       lines.map(({count}) => count),
       [2, 1],

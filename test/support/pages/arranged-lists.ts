@@ -12,17 +12,8 @@ const main = (account: string, ...paths: string[]): ArrangedList[] =>
 const further = (account: string, ...paths: string[]) => paths.map((path) => ({account, path, isMain: false}))
 
 export const sortableListCases: ArrangedList[] = [
-  ...main(
-    'hr-head',
-    '/integrity/cases',
-    '/integrity/complaints',
-    '/integrity/gifts',
-    '/compliance/results?outcome=breached',
-    '/agreements',
-    '/appraisal/scores',
-  ),
+  ...main('hr-head', '/compliance/results?outcome=breached', '/agreements', '/appraisal/scores'),
   ...main('secretary', '/meetings', '/resolutions', '/resolutions/tasks'),
-  ...main('centre-head', '/damrongtham/matters'),
   ...further('hr-head', '/compliance/rule-changes', '/settings/words'),
   ...further(
     'chief-auditor',

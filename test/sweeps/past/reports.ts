@@ -230,6 +230,7 @@ export const periodReports: Record<string, PeriodReport> = {
     '/damrongtham/reports/letter',
     '/damrongtham/reports/memo',
     '/damrongtham/mobile',
+    '/damrongtham/mobile/export.xlsx',
     '/damrongtham/mobile/print',
   ),
   ...all(

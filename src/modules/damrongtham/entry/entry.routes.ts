@@ -13,11 +13,11 @@ import {
 } from '../desk/matter-form.ts'
 import {createMatterSummariser} from '../list/list.page.ts'
 import {findSimilarMatters, searchMattersByPetitioner} from '../list/similar.ts'
-import {loadCentreOptionLists} from '../lists.ts'
 import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
 import {matters} from '../matter/matter.store.ts'
 import {centreHomePath, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {loadCentreOptionLists} from '../option-lists.ts'
 import {correctMatter, registerNewMatter, validateMatterCorrection, validateNewMatter} from './entry.actions.ts'
 import {
   alwaysVisibleMatterFields,

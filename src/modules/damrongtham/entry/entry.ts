@@ -3,10 +3,10 @@
 import type {Problem} from '#lib'
 import {addDays, bangkokDay, type Day, daysBetween} from '#thai'
 import {buildFieldError} from '#web/fields'
-import type {CentreLists} from '../lists.ts'
 import {mattersPath, type PetitionerKind, type ReplyChannel} from '../matter/matter.ts'
 import type {PetitionerIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import type {CentreLists} from '../option-lists.ts'
 
 export const newMatterPath = `${mattersPath}/new`
 export const similarMattersPath = `${mattersPath}/alike`

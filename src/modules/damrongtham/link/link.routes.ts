@@ -10,7 +10,7 @@ import {
 import {editDocumentWordingPath} from '#services/documents'
 import {listFileViews, listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {lineChatMessagePath} from '#services/notifications'
 import {signaturePath} from '#services/signatures'
 import {
@@ -49,6 +49,7 @@ import {referralLetterRoutes} from './letter.routes.ts'
 import {listRecipientAgencies} from './letter.ts'
 import {agencyOptions, referralEntryCorrectionFields, referralEntryFields} from './link.fields.ts'
 import {listReferralEntryDateProblems} from './link.invariants.ts'
+import {referralList} from './link.list.ts'
 import {
   buildReferralDateDetails,
   buildReferralEntryItem,
@@ -66,9 +67,7 @@ import {
   referralEntrySubject,
   referralPath,
   referralSubject,
-  serviceLinksPath,
 } from './link.ts'
-import {loadReferralListPage} from './list.routes.ts'
 import {referralCrumbs, requireReferralFromUrl} from './load.ts'
 import {discloseInformantToAgency, showReferralLetter, showReferralReminder} from './print.routes.ts'
 import {referralRemarksPolicy} from './remarks.ts'
@@ -202,11 +201,7 @@ function entryRoutes(router: Routes, deps: Deps): void {
 
 export function matterReferralRoutes(router: Routes, deps: Deps): void {
   const one = referralPath(':id')
-  listRoutes(router, deps, {
-    path: serviceLinksPath,
-    view: 'damrongtham/link/index',
-    page: (ctx) => loadReferralListPage(ctx, deps),
-  })
+  serveList(router, deps, referralList)
   router.get(one, (ctx) => showLink(ctx, deps))
   router.get(`${one}/print`, (ctx) => showReferralLetter(ctx, deps))
   router.get(`${one}/reminders/:nth`, (ctx) => showReferralReminder(ctx, deps))

@@ -282,17 +282,30 @@ export const referralListColumns = [
   'reminders',
 ] as const
 
-type LinkQuery = {shelf: ReferralListFilter; agencyId: string | null; skip: number; most: number}
+type LinkQuery = {
+  shelf: ReferralListFilter
+  agencyId: string | null
+  range: {offset: number; limit: number} | undefined
+}
 
-export function listFilteredReferrals(
+/** Lists referrals, each with the outcome of its last approval request (`ending`) if it is a draft. */
+export async function listFilteredReferrals(
   db: Reader,
   ability: Ability,
-  {shelf: bucket, agencyId, skip, most}: LinkQuery,
+  {shelf, agencyId, range}: LinkQuery,
   today: Day,
 ) {
-  const all = applyListFilter(selectVisibleLinks(db, ability), bucket, today).select(referralListColumns)
+  const all = applyListFilter(selectVisibleLinks(db, ability), shelf, today).select([
+    ...referralListColumns,
+    'agencyId',
+    'reportedOn',
+  ])
   const query = agencyId === null ? all : all.where('agencyId', '=', agencyId)
   const ordered =
-    bucket === 'all' ? query.orderBy('id', 'desc') : query.orderBy('agencyName').orderBy('dueOn').orderBy('id')
-  return ordered.limit(most).offset(skip).execute()
+    shelf === 'all' ? query.orderBy('id', 'desc') : query.orderBy('agencyName').orderBy('dueOn').orderBy('id')
+  const rows = await (range ? ordered.limit(range.limit).offset(range.offset) : ordered).execute()
+  const endings = await loadReferralApprovalOutcomes(db, rows)
+  return rows.map((row) => ({...row, ending: endings.get(row.id)}))
 }
+
+export type ListedReferral = Awaited<ReturnType<typeof listFilteredReferrals>>[number]

@@ -81,18 +81,26 @@ export function deriveMatterState(all: readonly ReferralTable[]): {state: Matter
 export const wasReturnedBySigner = (ending: string | undefined): boolean =>
   ending === 'returned' || ending === 'rejected'
 
-export function referralBadge(
-  link: Pick<ReferralTable, 'state' | 'dueOn' | 'receivedOn'>,
-  today: Day,
-  t: Translate,
-  ending: string | undefined,
-) {
+/** The steps of a referral, as its badge words them. Each follows `link.` in a message key. */
+export const referralProgressCodes = [
+  ...['state.returned', 'sentBack', 'state.proposed', 'unconfirmed', 'atWork', 'overdue'],
+  ...['state.answered', 'state.not-ours', 'state.checked', 'state.passed-on', 'state.ended'],
+]
+
+type ReferralStanding = Pick<ReferralTable, 'state' | 'dueOn' | 'receivedOn'>
+
+export function getReferralProgress(link: ReferralStanding, today: Day, ending: string | undefined): string {
   const {state, receivedOn} = link
-  if (state === 'returned' && wasReturnedBySigner(ending)) return {tone: 'attention', label: t('link.sentBack')}
-  if (isReferralOverdue(link, today)) return {tone: 'danger', label: t('link.overdue')}
-  if (state === 'sent') return {tone: 'info', label: t(receivedOn ? 'link.atWork' : 'link.unconfirmed')}
-  const tone = state === 'checked' ? 'good' : isActiveReferral(link) ? 'attention' : 'neutral'
-  return {tone, label: t(`link.state.${state}`)}
+  if (state === 'returned' && wasReturnedBySigner(ending)) return 'sentBack'
+  if (isReferralOverdue(link, today)) return 'overdue'
+  if (state === 'sent') return receivedOn ? 'atWork' : 'unconfirmed'
+  return `state.${state}`
+}
+
+export function referralBadge(link: ReferralStanding, today: Day, t: Translate, ending: string | undefined) {
+  const label = t(`link.${getReferralProgress(link, today, ending)}`)
+  if (link.state === 'sent') return {tone: isReferralOverdue(link, today) ? 'danger' : 'info', label}
+  return {tone: link.state === 'checked' ? 'good' : isActiveReferral(link) ? 'attention' : 'neutral', label}
 }
 
 /** Lists a referral's enclosures as pairs of the original file's ID and its copy's ID. */

@@ -1,15 +1,15 @@
 // The list of matters for programs. It holds nothing about a petitioner, and cannot be searched by one.
 import {z} from 'zod'
-import {canSome, type Translate, translator} from '#core'
-import {notFound} from '#lib'
-import {type ApiRequest, input, listOperation, output} from '#services/api'
+import {type Translate, translator} from '#core'
+import {type ApiRequest, input, listOperation, openDeclaredList, output} from '#services/api'
+import type {ListColumn} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {loadCentreOptionLists} from '../lists.ts'
-import {matterNatures, matterOutcomes, matterStates, matterSubject, mattersPath} from '../matter/matter.ts'
-import {buildMatterFilterFields, buildMatterListItem} from './list.page.ts'
-import {matterListSource} from './list.source.ts'
+import {matterNatures, matterOutcomes, matterStates, mattersPath} from '../matter/matter.ts'
+import {loadCentreOptionLists} from '../option-lists.ts'
+import {buildMatterFilters, buildMatterListItem} from './list.page.ts'
 import {listMattersOnPage, type MatterListRow} from './list.store.ts'
-import {matterPageSize, noDistrictFilter, parseMatterListQuery} from './list.ts'
+import {matterPageSize, noDistrictFilter} from './list.ts'
+import {matterList} from './matter.list.ts'
 
 const {text, date} = output
 
@@ -56,7 +56,7 @@ const pageChoices =
   (name: string) =>
   async ({deps, today}: ApiRequest) => {
     const lists = await loadCentreOptionLists(deps.db, today)
-    const fields = buildMatterFilterFields(lists, fiscalYearOf(today), translator('en'))
+    const fields = buildMatterFilters(lists, fiscalYearOf(today), translator('en'))
     return fields.find((field) => field.name === name)?.options ?? []
   }
 
@@ -68,6 +68,11 @@ const officeChoices = (name: 'district' | 'topic' | 'channel') => async (request
   if (listed.some((option) => option.value === value)) return listed
   const isStored = (await listMattersOnPage(deps.db, ability, {[name]: value})).length > 0
   return isStored ? [...listed, {value, label: value}] : listed
+}
+
+/** Programs get the label of a state as the key of its count. */
+function keyByLabel<Row>({valueLabel = String, order = [], ...column}: ListColumn<Row>): ListColumn<Row> {
+  return {...column, value: (row) => valueLabel(String(column.value(row))), order: order.map((key) => valueLabel(key))}
 }
 
 const countColumns = ['receivedOn', 'topic', 'district', 'state']
@@ -103,20 +108,16 @@ export const listMatters = listOperation({
   cursors: ['before'],
   columns: {sort: ['title', 'number', ...countColumns], count: countColumns, dates: ['receivedOn']},
   item: matterItem,
-  async open({deps: {db}, ability, query, t}) {
-    if (!canSome(ability, 'know', matterSubject)) throw notFound()
-    const filter = parseMatterListQuery(
-      Object.fromEntries(Object.entries(query).map(([name, value]) => [name, String(value)])),
-    )
+  async open(request) {
+    const {source} = await openDeclaredList(matterList, request)
+    const {before = ''} = request.query
     return {
-      source: matterListSource(db, ability, filter, t),
+      source: {...source, columns: source.columns.map((it) => (it.name === 'state' ? keyByLabel(it) : it))},
       async readPage() {
-        const found = await listMattersOnPage(db, ability, filter)
-        const rows = found.slice(0, matterPageSize)
-        const last = found.length > matterPageSize && rows.at(-1)
-        return {rows, total: query.before || last ? null : rows.length, next: last ? {before: last.id} : null}
+        const page = await source.readPage?.({before}, matterPageSize)
+        return page ? {total: null, ...page} : null
       },
-      present: (rows: readonly MatterListRow[]) => ({items: rows.map((row) => presentMatterItem(row, t))}),
+      present: (rows: readonly MatterListRow[]) => ({items: rows.map((row) => presentMatterItem(row, request.t))}),
     }
   },
 })

@@ -23,6 +23,11 @@ const listColumns = [
 
 export type MatterListRow = Pick<MatterTable, (typeof listColumns)[number]>
 
+const furtherListColumns = ['channel', 'nature', 'importance', 'agencyId', 'closedOn'] as const
+
+/** A row of the list of matters, which can also be counted by these facts. */
+export type ListedMatter = MatterListRow & Pick<MatterTable, (typeof furtherListColumns)[number]>
+
 /**
  * Replaces the permission `know` with the stricter `list`, for queries that return individual matters. `know` is meant
  * only for totals, and covers even matters from which the user is barred.
@@ -64,9 +69,11 @@ export function buildMatterQueryValues({q = '', year, state, district, ...same}:
  * Builds the query for one page of matters plus one extra row, newest first. Filters on content never match a
  * handed-over matter.
  */
-export function buildMatterListQuery(db: Reader, ability: Ability, values: Values) {
+export function buildMatterListQuery(db: Reader, ability: Ability, values: Values, limit = matterPageSize) {
   const {before, year, state, open, number, fiscalYear, ...content} = values
-  let query = selectVisibleMatters(db, ability, Object.keys(content).length > 0 ? 'read' : 'know')
+  let query = selectVisibleMatters(db, ability, Object.keys(content).length > 0 ? 'read' : 'know').select(
+    furtherListColumns,
+  )
   const is = (column: string, value: unknown) => sql<SqlBool>`${sql.ref(column)} = ${value}`
   if (number !== undefined)
     query = query.where('unitId', 'in', provinces(db)).where(is('fiscalYear', fiscalYear)).where(is('number', number))
@@ -81,19 +88,24 @@ export function buildMatterListQuery(db: Reader, ability: Ability, values: Value
     else if (name.startsWith('word')) query = query.where(sql<boolean>`search_text like ${value} escape '!'`)
     else query = query.where(is(name, value))
   // A search by number is left unordered, because ordering by ID would make the database scan the whole year.
-  return number === undefined ? query.orderBy('id', 'desc').limit(sql.lit(matterPageSize + 1)) : query
+  return number === undefined ? query.orderBy('id', 'desc').limit(sql.lit(limit + 1)) : query
 }
 
 /** A subquery for the province IDs, needed because the index on matter numbers starts with the province. */
 const provinces = (db: Reader) => db.selectFrom('unit').select('id').where('parentId', 'is', null)
 
-const createCachedListQuery = (ability: Ability) =>
-  cachedQuery((db, values: Values) => buildMatterListQuery(db, ability, values))
+const createCachedListQuery = (ability: Ability, limit: number) =>
+  cachedQuery((db, values: Values) => buildMatterListQuery(db, ability, values, limit))
 const cache = createObjectCache<Ability, ReturnType<typeof createCachedListQuery>>(20)
 
-export function listMattersOnPage(db: Reader, ability: Ability, query: MatterListQuery): Promise<MatterListRow[]> {
+export function listMattersOnPage(
+  db: Reader,
+  ability: Ability,
+  query: MatterListQuery,
+  limit = matterPageSize,
+): Promise<ListedMatter[]> {
   const values = buildMatterQueryValues(query)
-  return cache(ability, Object.keys(values).join(), () => createCachedListQuery(ability))(db, values)
+  return cache(ability, `${limit} ${Object.keys(values)}`, () => createCachedListQuery(ability, limit))(db, values)
 }
 
 /** Lists all matters that match the filters, without pagination. */
@@ -101,7 +113,7 @@ export const listAllMatchingMatters = (
   db: Reader,
   ability: Ability,
   {before: _, ...query}: MatterListQuery,
-): Promise<MatterListRow[]> => buildMatterListQuery(db, ability, buildMatterQueryValues(query)).clearLimit().execute()
+): Promise<ListedMatter[]> => buildMatterListQuery(db, ability, buildMatterQueryValues(query)).clearLimit().execute()
 
 export const listMattersByNumber = (
   db: Reader,
@@ -132,7 +144,7 @@ export function listMattersByBlindIndex(db: Reader, ability: Ability, indexes: P
       ]),
     )
   return selectVisibleMatters(db, ability, 'edit')
-    .select('unitId')
+    .select(['unitId', ...furtherListColumns])
     .where('id', 'in', matchingIds)
     .where('petitionerKind', '!=', 'secret')
     .orderBy('id', 'desc')

@@ -4,7 +4,12 @@ import {buildNormalisedSearchText, createSimilarTextMatcher} from '#thai'
 import {matters} from '../matter/matter.store.ts'
 import {buildPetitionerIndexes, type PetitionerIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {listMattersByBlindIndex, listRecentDistrictMatters, type MatterListRow} from './list.store.ts'
+import {
+  type ListedMatter,
+  listMattersByBlindIndex,
+  listRecentDistrictMatters,
+  type MatterListRow,
+} from './list.store.ts'
 
 /**
  * Finds matters by the petitioner's name or phone number. A match reveals who brought the matter, so each match is
@@ -15,7 +20,7 @@ export async function searchMattersByPetitioner(
   caller: Caller,
   person: Pick<PetitionerIdentity, 'name' | 'phone'>,
   limit: number,
-): Promise<MatterListRow[]> {
+): Promise<ListedMatter[]> {
   const indexes = buildPetitionerIndexes(deps.keys, person)
   const found =
     indexes.nameIndex || indexes.phoneIndex

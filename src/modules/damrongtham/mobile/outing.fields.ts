@@ -2,7 +2,7 @@ import {field, type Input, type VersionedInput} from '#web'
 import {requiredChoice} from '#web/fields'
 import {placeOptions} from '../entry/entry.fields.ts'
 import {pictureFields} from '../field/pictures.ts'
-import type {CentreLists} from '../lists.ts'
+import type {CentreLists} from '../option-lists.ts'
 import {deriveServiceFormKey, type OutingTable} from './outing.ts'
 
 const maxPeople = 100_000

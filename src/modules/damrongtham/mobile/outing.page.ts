@@ -87,23 +87,9 @@ export function outingPage(outing: OutingTable, taken: OutingMatters, files: Fil
   }
 }
 
-/** Builds the list and totals of a fiscal year's outings, for the page and its printout. */
-export function outingYearPage(year: number, all: OutingTable[], taken: OutingMatters, {today, lang}: Reader) {
-  const t = translator(lang)
-  const matters = Map.groupBy(taken, ({outingId}) => outingId)
+export function sumOutings(all: readonly OutingTable[], taken: OutingMatters) {
   const count = (state: string) => all.filter((outing) => outing.state === state).length
   return {
-    year,
-    title: t('outing.year', {year}),
-    items: all.map((outing) => ({
-      href: outingPath(outing.id),
-      onDay: outing.onDay,
-      villages: outing.villages,
-      place: formatMatterLocation({...outing, spot: null}),
-      badge: outingBadge(outing, today, t),
-      people: outing.people,
-      matters: matters.get(outing.id)?.length ?? 0,
-    })),
     totals: {
       all: all.length,
       held: count('held'),
@@ -112,6 +98,25 @@ export function outingYearPage(year: number, all: OutingTable[], taken: OutingMa
       matters: taken.length,
     },
     ...summariseServices(sumServiceCounts(all)),
+  }
+}
+
+/** Builds the printed plan and totals of a fiscal year's outings. */
+export function outingYearPage(year: number, all: OutingTable[], taken: OutingMatters, {today, lang}: Reader) {
+  const t = translator(lang)
+  const matters = Map.groupBy(taken, ({outingId}) => outingId)
+  return {
+    year,
+    title: t('outing.year', {year}),
+    items: all.map((outing) => ({
+      onDay: outing.onDay,
+      villages: outing.villages,
+      place: formatMatterLocation({...outing, spot: null}),
+      badge: outingBadge(outing, today, t),
+      people: outing.people,
+      matters: matters.get(outing.id)?.length ?? 0,
+    })),
+    ...sumOutings(all, taken),
   }
 }
 

@@ -4,7 +4,7 @@ import {findRootUnitId} from '#modules/compliance'
 import {showDocument} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {loadTimeline, toHistoryViewModel} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {addDays, fiscalYearOf, type Lang} from '#thai'
 import {
@@ -12,7 +12,6 @@ import {
   createRecordByIdLoader,
   field,
   formGroup,
-  loadPriorYearBacklogCard,
   parseQueryParams,
   type Routes,
   show,
@@ -25,9 +24,8 @@ import {
   hasFormFieldParseFailure,
   matterSubpath,
 } from '../desk/matter-form.ts'
-import {centreTabs} from '../desk/tabs.ts'
 import {buildPictureRemovalOptions, validatePictures} from '../field/pictures.ts'
-import {loadCentreOptionLists} from '../lists.ts'
+import {loadCentreOptionLists} from '../option-lists.ts'
 import * as act from './outing.actions.ts'
 import {
   buildServiceCountFields,
@@ -37,10 +35,10 @@ import {
   outingPostponementFields,
   outingResultFields,
 } from './outing.fields.ts'
+import {outingList} from './outing.list.ts'
 import {outingCrumbs, outingName, outingPage, outingYearPage, outingYearPath} from './outing.page.ts'
 import {
   findMatterOuting,
-  listEarlierUnreportedOutings,
   listFiscalYearOutings,
   listOutingMatters,
   listOutingsBetween,
@@ -167,9 +165,9 @@ const nearbyOutingDays = 90
 
 export function outingRoutes(router: Routes, deps: Deps): void {
   outingFormRoutes(router, deps)
-  listRoutes(router, deps, {path: mobileUnitPath, view: 'damrongtham/mobile/index', page: (ctx) => loadYear(ctx, deps)})
+  serveList(router, deps, outingList)
   router.get(`${mobileUnitPath}/print`, async (ctx) => {
-    const page = await readYear(ctx, deps, 'th')
+    const page = await readYear(ctx, deps)
     const sheet = {...page, crumbs: [], back: outingYearPath(page.year)}
     await showDocument(ctx, deps, 'damrongtham/mobile/year-sheet', sheet)
   })
@@ -183,36 +181,18 @@ export function outingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
+async function readYear(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   const today = clock.today()
 
   if (!canSome(ability, 'read', outingSubject)) throw notFound()
   const year = readYearFilter(parseQueryParams(ctx)) ?? fiscalYearOf(today)
   const all = await listFiscalYearOutings(db, ability, year)
-  return outingYearPage(year, all, await listOutingMatters(db, ability, pluckIds(all)), {today, lang, keeps: false})
-}
-
-async function loadYear(ctx: Ctx, deps: Deps) {
-  const {caller, lang} = ctx.state
-  const t = translatorFor(ctx)
-  const page = await readYear(ctx, deps, lang)
-  return {
-    ...page,
-    crumbs: [{label: t('outing.many'), href: null}],
-    tabs: centreTabs(caller.ability, mobileUnitPath, t),
-    years: [page.year - 1, page.year + 1].map((year) => ({year, href: outingYearPath(year)})),
-    add: canSome(caller.ability, 'edit', outingSubject) ? outingPath('new') : null,
-    print: `${mobileUnitPath}/print?year=${page.year}`,
-    earlier: await loadPriorYearBacklogCard(page.year, {today: deps.clock.today(), t}, async () =>
-      (await listEarlierUnreportedOutings(deps.db, caller.ability, page.year)).map((outing) => ({
-        label: outingName(outing, lang),
-        note: t('outing.unreported'),
-        href: outingPath(outing.id),
-      })),
-    ),
-    empty: {why: t('outing.none'), todo: null, action: null},
-  }
+  return outingYearPage(year, all, await listOutingMatters(db, ability, pluckIds(all)), {
+    today,
+    lang: 'th',
+    keeps: false,
+  })
 }
 
 async function readOuting(ctx: Ctx, deps: Deps, lang: Lang) {

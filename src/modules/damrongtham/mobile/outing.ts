@@ -67,8 +67,18 @@ export function sumServiceCounts(outings: readonly Pick<OutingTable, 'served'>[]
   return [...sums].sort((a, b) => b[1] - a[1])
 }
 
-export function outingBadge({state, onDay, postponedFrom}: OutingTable, today: Day, t: Translate) {
-  if (state !== 'planned') return {tone: state === 'held' ? 'good' : 'neutral', label: t(`outing.state.${state}`)}
-  if (onDay < today) return {tone: 'attention', label: t('outing.unreported')}
-  return {tone: 'info', label: t(postponedFrom ? 'outing.postponed' : 'outing.state.planned')}
+/** The steps of an outing, as its badge words them. Each follows `outing.` in a message key. */
+export const outingProgressCodes = ['state.planned', 'postponed', 'unreported', 'state.held', 'state.cancelled']
+
+export function getOutingProgress({state, onDay, postponedFrom}: OutingTable, today: Day): string {
+  if (state !== 'planned') return `state.${state}`
+  if (onDay < today) return 'unreported'
+  return postponedFrom ? 'postponed' : 'state.planned'
+}
+
+export function outingBadge(outing: OutingTable, today: Day, t: Translate) {
+  const progress = getOutingProgress(outing, today)
+  const label = t(`outing.${progress}`)
+  if (outing.state !== 'planned') return {tone: outing.state === 'held' ? 'good' : 'neutral', label}
+  return {tone: progress === 'unreported' ? 'attention' : 'info', label}
 }

@@ -4,9 +4,9 @@ import type {Problem} from '#lib'
 import {buildAllowedValuesMatcher, type Column} from '#lib/tables'
 import type {Day} from '#thai'
 import {buildFieldError, optionalChoice, optionalText, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
-import type {CentreLists} from '../lists.ts'
 import {mattersPath, petitionerKinds} from '../matter/matter.ts'
 import {translateToThai} from '../notification/notification.ts'
+import type {CentreLists} from '../option-lists.ts'
 import {buildExternalImportForm, findRowDistrict, importedMatterSchema} from '../outside/outside-form.ts'
 
 export const openMattersImportPath = `${mattersPath}/import`

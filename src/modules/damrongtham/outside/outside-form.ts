@@ -3,8 +3,8 @@ import {z} from 'zod'
 import {translator} from '#core'
 import {buildAllowedValuesMatcher, type Column, type ImportTableDefinition} from '#lib/tables'
 import {optionalText, optionalThaiDate} from '#web/fields'
-import type {CentreLists} from '../lists.ts'
 import {matterNatures} from '../matter/matter.ts'
+import type {CentreLists} from '../option-lists.ts'
 import {externalNumberSchema, type MatterExportHeadings, translateExportHeading} from './outside.ts'
 
 export const maxMatterImportRows = 500

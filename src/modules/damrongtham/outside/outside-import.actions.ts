@@ -9,11 +9,11 @@ import {type ImportHandler, type ImportParameters, listDifferingFields, readAllR
 import {readSetting} from '#services/settings'
 import {buildNormalisedSearchText, type Day} from '#thai'
 import {zodErrorToFieldErrors} from '#web/fields'
-import {type CentreLists, loadCentreOptionLists} from '../lists.ts'
 import {createMatter} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNatures, matterNumber} from '../matter/matter.ts'
 import {buildPetitionerIndexes} from '../matter/petitioner.ts'
+import {type CentreLists, loadCentreOptionLists} from '../option-lists.ts'
 import {upsertExternalNumber} from './outside.actions.ts'
 import {
   findExportLayout,

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {compareThaiText} from '#thai'
 import {
   type Ctx,
@@ -15,9 +15,11 @@ import {
 } from '#web'
 import {publishPermitManual, reviseManual, withdrawPermitManual} from './permission.actions.ts'
 import {manualFields} from './permission.fields.ts'
-import {buildPermitManualViewModel, buildPermitTabs, formatManualFee, permitListCrumb} from './permission.page.ts'
+import {permitManualList} from './permission.list.ts'
+import {buildPermitManualViewModel, permitListCrumb} from './permission.page.ts'
 import {listCurrentPermitManuals, listPermitManualEditions, permitManuals} from './permission.store.ts'
 import {
+  manualBadge,
   manualsPath,
   parseJsonStringList,
   permitManualPath,
@@ -28,13 +30,9 @@ import type {PermitManualTable} from './tables.ts'
 
 const manualCrumbs = (t: Translate) => [permitListCrumb(t), {label: t('manual.many'), href: manualsPath}]
 const byTitle = (one: PermitManualTable, other: PermitManualTable) => compareThaiText(one.title, other.title)
-const manualBadge = ({state}: PermitManualTable, t: Translate) => ({
-  tone: state === 'current' ? 'good' : 'neutral',
-  label: t(`manual.state.${state}`),
-})
 
 export function permitManualRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, manualList(deps))
+  serveList(router, deps, permitManualList)
   const form = formGroup(router, deps, {
     messages: 'manual',
     above: (_, t) => manualCrumbs(t),
@@ -99,39 +97,6 @@ export function publicManualRoutes(router: Routes, deps: Deps): void {
     show(ctx, deps, 'damrongtham/permission/public', {title: t('manual.many'), crumbs: [], manuals: all})
   })
 }
-
-const manualList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: manualsPath,
-    messages: 'manual',
-    allows: (ability) => canSome(ability, 'read', permitManualSubject),
-    async items({ability, t}) {
-      const rows = await permitManuals.all(deps.db, ability).where('state', '<>', 'replaced').execute()
-      return rows.sort(byTitle).map((row) => ({
-        href: permitManualPath(row.id),
-        name: row.title,
-        under: row.agency,
-        days: String(row.days),
-        fee: formatManualFee(row, t),
-        badge: manualBadge(row, t),
-      }))
-    },
-    head: 'manual.field.title',
-    columns: [
-      {label: 'manual.field.days', of: ({days}) => days, as: 'number'},
-      {label: 'manual.field.fee', of: ({fee}) => fee, as: 'number'},
-      {label: 'manual.field.state', of: ({badge}) => badge},
-    ],
-    above: (t) => [permitListCrumb(t)],
-    place: ({ability, t}) => ({
-      ...(canSome(ability, 'edit', permitManualSubject) && {
-        lead: t('manual.lead'),
-        add: `${manualsPath}/new`,
-        addLabel: t('manual.add'),
-      }),
-      ...buildPermitTabs('manuals', t),
-    }),
-  })
 
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
   const manual = await createRecordByIdLoader(deps, permitManuals, 'read')(ctx)

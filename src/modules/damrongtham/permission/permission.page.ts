@@ -22,14 +22,21 @@ import type {PermitManualTable, PermitRequestTable} from './tables.ts'
 
 export const permitListCrumb = (t: Translate) => ({label: t('permission.many'), href: permitRequestsPath})
 
-export const buildPermitTabs = (current: 'open' | 'ended' | 'manuals', t: Translate) => ({
-  tabsLabel: t('permission.many'),
-  tabs: Object.entries({open: permitRequestsPath, ended: `${permitRequestsPath}?ended=yes`, manuals: manualsPath}).map(
-    ([name, href]) => ({label: t(`permission.tab.${name}`), href, current: name === current}),
-  ),
-})
+const permitTabPaths = {
+  open: permitRequestsPath,
+  ended: `${permitRequestsPath}?show=ended`,
+  all: `${permitRequestsPath}?show=all`,
+  manuals: manualsPath,
+}
 
-export const formatManualFee = ({fee}: PermitManualTable, t: Translate): string =>
+export const buildPermitTabs = (current: keyof typeof permitTabPaths, t: Translate) =>
+  Object.entries(permitTabPaths).map(([name, href]) => ({
+    label: t(`permission.tab.${name}`),
+    href,
+    current: name === current,
+  }))
+
+const formatManualFee = ({fee}: PermitManualTable, t: Translate): string =>
   fee === 0 ? t('manual.free') : `${formatBaht(fee)} ${t('form.moneyUnit')}`
 
 /** Builds the view model of a citizens' manual, with only its public information. */

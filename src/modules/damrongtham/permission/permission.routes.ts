@@ -1,29 +1,24 @@
-import {can, canSome, type Deps, type Reader, type Translate} from '#core'
-import {conflict, idPattern, notFound, orNotFound} from '#lib'
+import {can, type Deps, type Reader, type Translate} from '#core'
+import {conflict, notFound, orNotFound} from '#lib'
 import {buildUnfulfilledDutyRoundDropdown, recurringDutyRoundField} from '#modules/compliance'
 import {showDestroyedRecord} from '#services/disposal'
 import {showIssuedDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
-import {formatDay} from '#thai'
+import {serveList} from '#services/lists'
 import {
-  buildPager,
   type Ctx,
   correctionForm,
   createRecordByIdLoader,
   field,
   formGroup,
-  listPage,
   loadRecordPanels,
-  pageHead,
   parseQueryParams,
   type Routes,
   show,
   translatorFor,
   withdrawalForm,
-  withQuery,
 } from '#web'
-import {buildFieldError, flagFilter, readFilters} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {
   buildCaseStepFormOptions,
   buildCompletedStepOptions,
@@ -48,32 +43,23 @@ import {
 } from './permission.actions.ts'
 import {delayCorrectionFields, permitCorrectionFields, permitRequestFields} from './permission.fields.ts'
 import {listPermitDateProblems, permitDateOrder} from './permission.invariants.ts'
-import {buildPermitTabs, permitListCrumb, permitRequestPage} from './permission.page.ts'
+import {permitRequestList} from './permission.list.ts'
+import {permitListCrumb, permitRequestPage} from './permission.page.ts'
 import {permitTemplates} from './permission.papers.ts'
 import {permitSteps} from './permission.steps.ts'
-import {
-  listPermitDelays,
-  listPermitRequests,
-  permitManuals,
-  permitRequestById,
-  permitRequests,
-} from './permission.store.ts'
+import {listPermitDelays, permitManuals, permitRequestById, permitRequests} from './permission.store.ts'
 import {
   listPermitDeadlines,
-  manualsPath,
   type PermitCase,
   parseJsonStringList,
   permitDelayCorrectionPath,
   permitManualPath,
-  permitRequestBadge,
   permitRequestPath,
   permitRequestSubject,
-  permitRequestsPath,
 } from './permission.ts'
 import type {PermitManualTable, PermitRequestTable} from './tables.ts'
 
 const requestRoute = permitRequestPath(':id')
-const pageSize = 50
 
 function requestFormRoutes(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
@@ -186,7 +172,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
 
 export function permitRoutes(router: Routes, deps: Deps): void {
   permitManualRoutes(router, deps)
-  listRoutes(router, deps, {path: permitRequestsPath, page: (ctx) => loadList(ctx, deps)})
+  serveList(router, deps, permitRequestList)
   router.get(requestRoute, (ctx) => showRequest(ctx, deps))
   router.get(`${requestRoute}/papers/:paper`, (ctx) => showDocument(ctx, deps))
   formGroup<PermitManualTable>(router, deps, {
@@ -216,48 +202,6 @@ export function permitRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   requestFormRoutes(router, deps)
-}
-
-async function loadList(ctx: Ctx, deps: Deps) {
-  const {caller, lang} = ctx.state
-  const t = translatorFor(ctx)
-  const query = parseQueryParams(ctx)
-  const today = deps.clock.today()
-  if (!canSome(caller.ability, 'read', permitRequestSubject)) throw notFound()
-  const tab = readFilters(query, {ended: flagFilter}).ended ? 'ended' : 'open'
-  const before = idPattern.test(query.before ?? '') ? String(query.before) : null
-  const rows = await listPermitRequests(deps.db, caller.ability, tab === 'ended', before, pageSize + 1)
-  const items = rows.slice(0, pageSize).map((row) => ({
-    href: permitRequestPath(row.id),
-    name: `${matterNumber(row)} ${row.applicant}`,
-    under: row.title,
-    received: formatDay(row.receivedOn, lang, 'short'),
-    due: row.dueOn && formatDay(row.dueOn, lang, 'short'),
-    badge: permitRequestBadge(row, today, t),
-  }))
-  const filter = {ended: tab === 'ended' ? 'yes' : null}
-  const next =
-    rows.length > pageSize ? withQuery(permitRequestsPath, {...filter, before: rows[pageSize - 1]?.id}) : null
-  const place = {
-    ...pageHead(t('permission.many')),
-    lead: t(`permission.lead.${tab}`),
-    add: canSome(caller.ability, 'edit', permitRequestSubject) ? manualsPath : null,
-    addLabel: t('permission.receive.title'),
-    ...buildPermitTabs(tab, t),
-    pager: buildPager(before && withQuery(permitRequestsPath, filter), next),
-    empty: {why: t('permission.none'), todo: null, action: null},
-  }
-  return listPage(
-    place,
-    'permission.one',
-    items,
-    [
-      {label: 'permission.field.receivedOn', of: (it) => it.received, as: 'nowrap'},
-      {label: 'permission.field.dueOn', of: (it) => it.due, as: 'nowrap'},
-      {label: 'permission.field.state', of: (it) => it.badge},
-    ],
-    t,
-  )
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {

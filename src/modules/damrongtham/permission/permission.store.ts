@@ -12,7 +12,7 @@ import {
 } from '#core'
 import {matterNumber} from '../matter/matter.ts'
 import {permitManualPath, permitManualSubject, permitRequestPath, permitRequestSubject} from './permission.ts'
-import type {} from './tables.ts'
+import type {PermitRequestTable} from './tables.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -119,19 +119,18 @@ export async function nextPermitRequestNumber(db: Reader, unitId: string, fiscal
 
 const openStates = ['incomplete', 'complete', 'decided'] as const
 
-/** Lists a page of open or ended permit applications, newest first. */
-export function listPermitRequests(db: Reader, ability: Ability, ended: boolean, before: string | null, limit: number) {
-  const all = permitRequests
+export type ListedPermitRequest = PermitRequestTable & {title: string | null; agency: string | null}
+
+/** Selects permit applications, newest first, with the title and the agency of their manual. */
+export const selectListedPermitRequests = (db: Reader, ability: Ability, shelf: 'open' | 'ended' | 'all') =>
+  permitRequests
     .all(db, ability)
-    .select(({selectFrom}) =>
-      selectFrom('permissionManual')
-        .select('title')
-        .whereRef('permissionManual.id', '=', 'permissionRequest.manualId')
-        .as('title'),
-    )
-    .where('state', 'in', ended ? ['ended'] : openStates)
-  return (before ? all.where('id', '<', before) : all).orderBy('id', 'desc').limit(limit).execute()
-}
+    .select(({selectFrom}) => {
+      const manual = selectFrom('permissionManual').whereRef('permissionManual.id', '=', 'permissionRequest.manualId')
+      return [manual.select('title').as('title'), manual.select('agency').as('agency')]
+    })
+    .$if(shelf !== 'all', (query) => query.where('state', 'in', shelf === 'ended' ? ['ended'] : openStates))
+    .orderBy('id', 'desc')
 
 /** Maps the IDs of the whole office's open applications to the columns that their tasks need. */
 export const mapOpenPermitRequests = cached(async (db) => {

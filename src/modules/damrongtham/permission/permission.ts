@@ -44,10 +44,26 @@ export function listPermitDeadlines(it: PermitTimeline): PendingActionWithDueDat
   ]
 }
 
+/** The steps of an application, as its badge words them. Each follows `permission.` in a message key. */
+export const permitProgressCodes = [
+  ...['state.incomplete', 'state.complete', 'late', 'state.decided'],
+  ...['decision.granted', 'decision.refused', 'decision.returned', 'decision.withdrawn', 'decision.mistaken'],
+]
+
+export function getPermitProgress(request: PermitRequestTable, today: Day): string {
+  if (isPermitOverdue({request, today})) return 'late'
+  return request.state === 'ended' ? `decision.${request.decision}` : `state.${request.state}`
+}
+
 export function permitRequestBadge(request: PermitRequestTable, today: Day, t: Translate) {
   const {state, decision} = request
-  if (isPermitOverdue({request, today})) return {tone: 'danger', label: t('permission.late')}
-  if (state === 'ended')
-    return {tone: decision === 'granted' ? 'good' : 'neutral', label: t(`permission.decision.${decision}`)}
-  return {tone: state === 'complete' ? 'info' : 'attention', label: t(`permission.state.${state}`)}
+  const label = t(`permission.${getPermitProgress(request, today)}`)
+  if (isPermitOverdue({request, today})) return {tone: 'danger', label}
+  if (state === 'ended') return {tone: decision === 'granted' ? 'good' : 'neutral', label}
+  return {tone: state === 'complete' ? 'info' : 'attention', label}
 }
+
+export const manualBadge = ({state}: PermitManualTable, t: Translate) => ({
+  tone: state === 'current' ? 'good' : 'neutral',
+  label: t(`manual.state.${state}`),
+})

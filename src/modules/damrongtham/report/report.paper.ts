@@ -10,7 +10,7 @@ import {readSetting} from '#services/settings'
 import {formatOfficePosition} from '#services/signatures'
 import {type Day, formatDay, formatNumber} from '#thai'
 import {loadCentreLetterSigning} from '../letters/signing.ts'
-import {loadCentreOptionLists} from '../lists.ts'
+import {loadCentreOptionLists} from '../option-lists.ts'
 import {findOpeningBalanceMismatch} from './opening-balance.ts'
 import {
   buildCentreReportNotes,

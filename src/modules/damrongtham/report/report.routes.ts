@@ -10,7 +10,7 @@ import {
   signedDocumentPart,
   signedOriginalFields,
 } from '#services/documents'
-import {listRoutes, translateTable} from '#services/lists'
+import {translateTable} from '#services/lists'
 import {readSetting, type UnrecordedPeriod} from '#services/settings'
 import {addMonths} from '#thai'
 import {
@@ -28,8 +28,8 @@ import {buildFieldError, optionalText} from '#web/fields'
 import {buildTitleAndButtonLabels} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
 import {loadCentreLetterSigning} from '../letters/signing.ts'
-import {loadCentreOptionLists} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
+import {loadCentreOptionLists} from '../option-lists.ts'
 import {agencyStatisticsPage, loadAgencyMatterStatistics} from './agencies.page.ts'
 import {findOpeningBalanceMismatch} from './opening-balance.ts'
 import {buildCentreReportSheet, centreReportPage, centreReportTitle, formatReportPeriod} from './report.page.ts'
@@ -263,11 +263,9 @@ export function centreReportRoutes(router: Routes, deps: Deps): void {
     router.get(`${centreReportsPath}/${kind}`, (ctx) => showPrint(ctx, deps, kind))
   router.get(`${centreReportsPath}/export.xlsx`, (ctx) => sendTable(ctx, deps))
   sendingRoutes(router, deps)
-  listRoutes(router, deps, {
-    path: agencyStatisticsPath,
-    view: 'damrongtham/report/agencies',
-    page: (ctx) => loadAgencies(ctx, deps),
-  })
+  router.get(agencyStatisticsPath, async (ctx) =>
+    show(ctx, deps, 'damrongtham/report/agencies', await loadAgencies(ctx, deps)),
+  )
 }
 
 /**

@@ -3,8 +3,8 @@
 import {type SuppressibleCount, sumCounts, suppressSmallCounts} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, isDay} from '#thai'
 import {readFilters, yearFilter} from '#web/fields'
-import type {CentreLists} from '../lists.ts'
 import {centreHomePath, type MatterNature, matterNatures} from '../matter/matter.ts'
+import type {CentreLists} from '../option-lists.ts'
 
 export const centreReportsPath = `${centreHomePath}/reports`
 export const agencyStatisticsPath = `${centreReportsPath}/agencies`

@@ -3,9 +3,9 @@ import type {Problem} from '#lib'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalChoice, optionalText, requiredText} from '#web/fields'
-import type {CentreLists} from '../lists.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {maxMatterTextLength, petitionerFeedbackAnswers} from '../notification/notification.ts'
+import type {CentreLists} from '../option-lists.ts'
 
 const kinds = ['person', 'secret', 'unnamed'] as const
 const replyChannels = ['page', 'phone', 'letter'] as const

@@ -1,7 +1,6 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {listRoutes} from '#services/lists'
-import {buildPager, type Ctx, pageHead, type Routes, translatorFor, withQuery} from '#web'
+import {buildPager, type Ctx, pageHead, type Routes, show, translatorFor, withQuery} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {canListDockets, docketTabs} from '../docket/tabs.ts'
 import {deadlinePageSize, groupDeadlinesByDate, loadDeadlineDisplayContext} from './clock.page.ts'
@@ -9,11 +8,9 @@ import {deadlineOwners, docketDeadlinesPath} from './clock.ts'
 import {listDocketsWithDeadlines} from './unmet-deadlines.ts'
 
 export function docketDeadlineRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: docketDeadlinesPath,
-    view: 'integrity/clock/index',
-    page: (ctx) => loadDeadlinesPage(ctx, deps),
-  })
+  router.get(docketDeadlinesPath, async (ctx) =>
+    show(ctx, deps, 'integrity/clock/index', await loadDeadlinesPage(ctx, deps)),
+  )
 }
 
 async function loadDeadlinesPage(ctx: Ctx, deps: Deps) {

@@ -4,8 +4,7 @@
 import {type Deps, recordReadAccess} from '#core'
 import {orNotFound} from '#lib'
 import {showIssuedDocument} from '#services/documents'
-import {formatDay} from '#thai'
-import {type Ctx, listPage, show, translatorFor} from '#web'
+import {type Ctx, show, translatorFor} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketStepPath} from '../docket/docket.ts'
@@ -26,22 +25,19 @@ export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean
   const t = translatorFor(ctx)
   if (!left) return false
   const {id, reference, destroyedOn} = left.docket
-  const place = {
+  show(ctx, deps, 'integrity/docket/destroyed', {
     id,
     destroyedOn,
     title: `${t('docket.one')} ${reference}`,
     crumbs: docketCrumbs(left.docket, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
-    lead: t('docket.destroyed.lead', {day: destroyedOn ?? ''}),
+    items: left.orders.map(({id: stepId, kind, letter, onDay}) => ({
+      href: `${docketStepPath(id, stepId)}/paper`,
+      name: t(`docket.step.${kind}`),
+      letter,
+      onDay,
+    })),
     empty: {why: t('docket.destroyed.nothing'), todo: null, action: null},
-  }
-  const items = left.orders.map(({id: stepId, kind, letter, onDay}) => ({
-    href: `${docketStepPath(id, stepId)}/paper`,
-    name: t(`docket.step.${kind}`),
-    under: letter,
-    day: formatDay(onDay, ctx.state.lang, 'short'),
-  }))
-  const day = {label: 'docket.destroyed.orderedOn', of: (it: {day: string}) => it.day}
-  show(ctx, deps, 'list', listPage(place, 'docket.destroyed.orders', items, [day], t))
+  })
   return true
 }
 

@@ -1,7 +1,7 @@
 import {can, canSome, type Translate} from '#core'
 import {editDocumentWordingPath} from '#services/documents'
-import {type Day, formatBaht, formatDay} from '#thai'
-import {listPage, type PageViewerContext, pageHead} from '#web'
+import {type Day, formatDay} from '#thai'
+import {type PageViewerContext, pageHead} from '#web'
 import {interestsPath} from '../interest/interest.ts'
 import {buildLabelledFieldRows, listAvailableChangeLinks} from '../record-changes.ts'
 import {giftActionDefinitions} from './gift.actions.ts'
@@ -32,58 +32,24 @@ export const giftCrumbs = (gift: GiftTable, t: Translate) => [
   {label: giftName(gift), href: giftPath(gift.id)},
 ]
 
-export function giftBadge({state, ofGovernor, sentUpOn, outcome, ruling}: GiftTable, t: Translate) {
-  if (state === 'closed') return {tone: 'good', label: t(`gift.outcome.${outcome}`)}
-  if (state === 'withdrawn') return {tone: 'neutral', label: t('gift.stands.withdrawn')}
-  const statusKey = state === 'decided' ? ruling : ofGovernor === 0 ? 'reported' : sentUpOn ? 'sentUp' : 'toSendUp'
-  return {tone: state === 'decided' ? 'attention' : 'info', label: t(`gift.stands.${statusKey}`)}
+/** The steps of a declaration, as its badge words them. Each follows `gift.` in a message key. */
+export const giftProgressCodes = [
+  ...['stands.reported', 'stands.toSendUp', 'stands.sentUp', 'stands.returned', 'stands.handed-over'],
+  ...['outcome.returned', 'outcome.handed-over', 'outcome.kept', 'stands.withdrawn'],
+]
+
+export function getGiftProgress({state, ofGovernor, sentUpOn, outcome, ruling}: GiftTable): string {
+  if (state === 'closed') return `outcome.${outcome}`
+  if (state === 'withdrawn') return 'stands.withdrawn'
+  return `stands.${state === 'decided' ? ruling : ofGovernor === 0 ? 'reported' : sentUpOn ? 'sentUp' : 'toSendUp'}`
 }
 
-type Years = {year: number; years: number[]; deleted: number}
+const giftTones = {reported: 'info', decided: 'attention', closed: 'good', withdrawn: 'neutral'}
 
-export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Years, reader: PageViewerContext) {
-  const {lang, t} = reader
-  const lacking = deleted > 0 && rows.length > 0 ? [t('gift.deleted', {count: deleted})] : []
-  const place = {
-    ...pageHead(t('gift.nav')),
-    lead: [t('gift.lead', {year}), ...lacking].join(' '),
-    add: `${giftsPath}/new`,
-    addLabel: t('gift.add'),
-    ...giftTabs(giftsPath, reader),
-    clear: `${giftsPath}?year=${year}`,
-    year,
-    years: years
-      .filter((each) => each !== year)
-      .map((each) => ({
-        label: t('giftPolicy.year', {year: each}),
-        href: `${giftsPath}?year=${each}`,
-        icon: 'calendar',
-      })),
-    empty: {why: t(deleted > 0 ? 'gift.deleted' : 'gift.none', {count: deleted}), todo: null, action: null},
-  }
-  const items = rows.map((gift) => {
-    const {id, reporter, giver, receivedOn, amount} = gift
-    return {href: giftPath(id), name: giftName(gift), reporter, giver, receivedOn, amount, badge: giftBadge(gift, t)}
-  })
-  return listPage(
-    place,
-    'gift.field.what',
-    items,
-    [
-      {name: 'reporter', label: 'gift.field.reporter', of: ({reporter}) => reporter},
-      {name: 'giver', label: 'gift.field.giver', of: ({giver}) => giver},
-      {
-        name: 'receivedOn',
-        label: 'gift.field.receivedOn',
-        of: ({receivedOn}) => formatDay(receivedOn, lang, 'short'),
-        as: 'nowrap',
-      },
-      {name: 'amount', label: 'gift.baht', of: ({amount}) => formatBaht(amount), as: 'number'},
-      {name: 'state', label: 'gift.standing', of: ({badge}) => badge},
-    ],
-    t,
-  )
-}
+export const giftBadge = (gift: GiftTable, t: Translate) => ({
+  tone: giftTones[gift.state],
+  label: t(`gift.${getGiftProgress(gift)}`),
+})
 
 export function giftPage(gift: GiftTable, giversAgency: string | null, {ability, lang, t}: PageViewerContext) {
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')

@@ -1,11 +1,10 @@
-import {can, canSome, type Deps, type Translate} from '#core'
-import {conflict, forbidden, notFound, type Problem} from '#lib'
-import {findRootUnitId} from '#modules/compliance'
-import {countDeletedInYear, findFirstYearWithDeletions, showDeletedRecord} from '#services/disposal'
+import {can, type Deps, type Translate} from '#core'
+import {conflict, forbidden, type Problem} from '#lib'
+import {showDeletedRecord} from '#services/disposal'
 import {listDuplicateRegistryNumberQuestions, showIssuedDocument, signedDocumentPart} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {
   buildScanOptions,
   createSignerWidgets,
@@ -13,7 +12,7 @@ import {
   loadSignerNotes,
   mistakenlyAttachedScansField,
 } from '#services/signatures'
-import {type Day, fiscalYearOf, isSameFullName} from '#thai'
+import {type Day, isSameFullName} from '#thai'
 import {
   buildTranslatedOptions,
   type Ctx,
@@ -25,21 +24,20 @@ import {
   formGroup,
   getPageViewerContext,
   loadRecordPanels,
-  parseQueryParams,
   type Routes,
   show,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {buildFieldError, readYearFilter} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {requireStateAllowsChange, validatePastActionDate} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
 import {giftInvariant} from './gift.invariants.ts'
-import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
+import {giftList} from './gift.list.ts'
+import {giftBadge, giftCrumbs, giftPage} from './gift.page.ts'
 import {giftMemorandum} from './gift.paper.ts'
-import {giftListSource} from './gift.source.ts'
-import {findFirstGiftDate, gifts, listVisibleGifts, selectUnwithdrawnGifts} from './gift.store.ts'
+import {gifts, selectUnwithdrawnGifts} from './gift.store.ts'
 import {
   giftFromPaperPath,
   giftName,
@@ -307,42 +305,11 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
 }
 
 export function giftRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: giftsPath,
-    view: 'integrity/gift/list',
-    page: (ctx) => loadGifts(ctx, deps),
-    sheet: (ctx) => loadSheet(ctx, deps),
-  })
+  serveList(router, deps, giftList)
   giftReportRoutes(router, deps)
   router.get(giftPath(':id'), (ctx) => showGift(ctx, deps))
   router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx, deps))
   giftChangeRoutes(router, deps)
-}
-
-async function readGiftsOfYear(ctx: Ctx, deps: Deps) {
-  const reader = getPageViewerContext(ctx, deps)
-  const today = deps.clock.today()
-  if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
-  const firstStored = fiscalYearOf((await findFirstGiftDate(deps.db, reader.ability)) ?? today)
-  const now = fiscalYearOf(today)
-  const first = Math.min(firstStored, (await findFirstYearWithDeletions(deps.db, giftSubject)) ?? firstStored)
-  const years = Array.from({length: now - first + 1}, (_, back) => now - back)
-  const year = readYearFilter(parseQueryParams(ctx)) ?? now
-  return {reader, years, year, rows: await listVisibleGifts(deps.db, reader.ability, year)}
-}
-
-async function loadSheet(ctx: Ctx, deps: Deps) {
-  const {reader, rows} = await readGiftsOfYear(ctx, deps)
-  const source = giftListSource(rows, reader.t)
-  return buildListExport(ctx, deps, {title: 'gift.many', source, event: 'integrity.gifts.exported'})
-}
-
-async function loadGifts(ctx: Ctx, deps: Deps) {
-  const {reader, years, year, rows} = await readGiftsOfYear(ctx, deps)
-  const deleted = await countDeletedInYear(deps.db, giftSubject, (await findRootUnitId(deps.db)) ?? '', year)
-  const list = await applyListSortAndGrouping(ctx, giftListSource(rows, reader.t))
-  const page = giftsPage(list.rows ?? rows, {year, years, deleted}, reader)
-  return list.complete({...page, years: list.keptIn(page.years), export: buildListExportLink(ctx, page.items)})
 }
 
 async function showGift(ctx: Ctx, deps: Deps): Promise<void> {

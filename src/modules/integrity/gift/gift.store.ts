@@ -38,20 +38,24 @@ export const listOpenGifts = cached((db: Reader, ids: string[]) =>
 
 const hasAnyGifts = createRowPrecheck((db) => db.selectFrom('gift').select(['accountId', 'officialId', 'unitId']))
 
-/** Lists the gifts received in a fiscal year, plus the open gift reports of any year, newest first. */
-export async function listVisibleGifts(db: Reader, ability: Ability, fiscalYear: number) {
+/** Lists the gifts received in a fiscal year, newest first. `withOpen` adds the open declarations of other years. */
+export async function listVisibleGifts(
+  db: Reader,
+  ability: Ability,
+  {year, withOpen}: {year: number | 'all'; withOpen: boolean},
+) {
   if (!(await hasAnyGifts(db, ability.rulesFor('read', giftSubject)))) return []
-  return gifts
-    .all(db, ability)
-    .where((where) =>
-      where.or([
-        where('state', 'in', ['reported', 'decided']),
-        where.between('receivedOn', fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear)),
-      ]),
-    )
-    .orderBy('receivedOn', 'desc')
-    .orderBy('id', 'desc')
-    .execute()
+  const all = gifts.all(db, ability)
+  const chosen =
+    year === 'all'
+      ? all
+      : all.where((where) =>
+          where.or([
+            where.between('receivedOn', fiscalYearStart(year), fiscalYearEnd(year)),
+            ...(withOpen ? [where('state', 'in', ['reported', 'decided'])] : []),
+          ]),
+        )
+  return chosen.orderBy('receivedOn', 'desc').orderBy('id', 'desc').execute()
 }
 
 export async function findFirstGiftDate(db: Reader, ability: Ability): Promise<Day | undefined> {

@@ -17,6 +17,7 @@ export const giftPolicySubject = 'GiftPolicy'
 export const giftPolicyDocumentType = 'gift-policy'
 export const giftPoliciesPath = '/integrity/gift-policies'
 export const noGiftPolicyPath = (id: string): string => `${giftPoliciesPath}/${id}`
+export const giftPolicyTones = {draft: 'attention', proposed: 'info', declared: 'good'}
 
 export const giverTypes = ['connected', 'colleague', 'relative', 'other'] as const
 export const giftOutcomes = ['returned', 'handed-over', 'kept'] as const

@@ -1,17 +1,16 @@
-import {can, canSome, type Deps, type Translate} from '#core'
+import {can, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {
   decisionPath,
-  findOpenDecision,
   offerRequestSigners,
   paperApprovalFields,
   requestDocumentName,
   submissionDateField,
 } from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
-import {createSignerWidgets, listPaperEntries} from '#services/signatures'
+import {serveList} from '#services/lists'
+import {createSignerWidgets} from '#services/signatures'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -26,9 +25,8 @@ import {
   translatorFor,
 } from '#web'
 import {optionalText, requiredChoice} from '#web/fields'
-import {giftTabs} from './gift.page.ts'
 import {giftPolicies, listGiftPolicies} from './gift.store.ts'
-import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, noGiftPolicyPath} from './gift.ts'
+import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, giftPolicyTones, noGiftPolicyPath} from './gift.ts'
 import {
   defaultGiftPolicyText,
   listDeclarablePolicyYears,
@@ -36,6 +34,7 @@ import {
   savePolicyDraft,
   validateGiftPolicyDate,
 } from './policy.actions.ts'
+import {giftPolicyList} from './policy.list.ts'
 import {giftPolicyApproval, giftPolicyTemplate, splitPolicyParagraphs} from './policy.paper.ts'
 
 const yearField = (years: string[]) =>
@@ -44,7 +43,7 @@ const yearField = (years: string[]) =>
 const routeOptions = (t: Translate) => giftPolicyApproval.routes.map(({id, label}) => ({value: id, label: t(label)}))
 
 export function giftPolicyRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, policyList(deps))
+  serveList(router, deps, giftPolicyList)
   const years = () => listDeclarablePolicyYears(deps.clock.today())
   const form = formGroup(router, deps, {
     messages: 'giftPolicy',
@@ -112,8 +111,6 @@ export function giftPolicyRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const tones = {draft: 'attention', proposed: 'info', declared: 'good'}
-
 async function showPolicy(ctx: Ctx, deps: Deps): Promise<void> {
   const policy = await createRecordByIdLoader(deps, giftPolicies, 'read')(ctx)
   const {id, state, fiscalYear: year} = policy
@@ -133,53 +130,10 @@ async function showPolicy(ctx: Ctx, deps: Deps): Promise<void> {
       {label: t('giftPolicy.one'), href: giftPoliciesPath},
       {label: name, href: null},
     ],
-    badge: {tone: tones[state], label: t(`giftPolicy.state.${state}`)},
+    badge: {tone: giftPolicyTones[state], label: t(`giftPolicy.state.${state}`)},
     print: `${noGiftPolicyPath(id)}/print`,
     callout: state === 'draft' && can(caller.ability, 'propose', giftPolicySubject, policy) ? callout : null,
     paragraphs: splitPolicyParagraphs(policy),
     panels: await loadRecordPanels(deps, caller, {subject: giftPolicySubject, id}, lang),
   })
 }
-
-const policyList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: giftPoliciesPath,
-    messages: 'giftPolicy',
-    title: 'giftPolicy.one',
-    lead: 'giftPolicy.lead',
-    allows: (ability) => canSome(ability, 'read', giftPolicySubject),
-    async items({ability, t}) {
-      const rows = await giftPolicies
-        .all(deps.db, ability)
-        .orderBy('fiscalYear', 'desc')
-        .orderBy('id', 'desc')
-        .execute()
-      const items = []
-      for (const {id, fiscalYear: year, state, declaredOn} of rows) {
-        const approvalRequest = state === 'proposed' ? await findOpenDecision(deps.db, giftPolicySubject, id) : null
-        const hasMark = (await listPaperEntries(deps.db, {subject: giftPolicySubject, id})).length > 0
-        const href =
-          approvalRequest && can(ability, 'read', 'Decision', approvalRequest)
-            ? decisionPath(approvalRequest.id)
-            : `${noGiftPolicyPath(id)}${hasMark || state === 'draft' ? '' : '/print'}`
-        items.push({href, name: t('giftPolicy.year', {year}), state, declaredOn})
-      }
-      return items
-    },
-    head: 'giftPolicy.field.fiscalYear',
-    columns: [
-      {label: 'giftPolicy.field.declaredOn', of: ({declaredOn}) => declaredOn, isDay: true},
-      {label: 'gift.standing', of: ({state}, {t}) => ({tone: tones[state], label: t(`giftPolicy.state.${state}`)})},
-    ],
-    add: {
-      path: `${giftPoliciesPath}/new`,
-      label: 'giftPolicy.add',
-      allows: (ability) => canSome(ability, 'propose', giftPolicySubject),
-    },
-    place: (reader) => ({
-      ...giftTabs(giftPoliciesPath, reader),
-      otherAdd: canSome(reader.ability, 'propose', giftPolicySubject)
-        ? {label: reader.t('giftPolicy.fromPaper.title'), href: noGiftPolicyPath('from-paper')}
-        : null,
-    }),
-  })

@@ -1,7 +1,6 @@
 import {can, type Translate} from '#core'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
-import {listPage, type PageViewerContext, pageHead} from '#web'
-import {giftTabs} from '../gift/gift.page.ts'
+import {type PageViewerContext, pageHead} from '#web'
 import type {GiftLaw} from '../gift/law.ts'
 import {buildLabelledFieldRows, listAvailableChangeLinks} from '../record-changes.ts'
 import {interestActionDefinitions, postChangeSteps} from './interest.actions.ts'
@@ -12,66 +11,32 @@ import {
   isAwaitingInterestDeclaration,
   listInterestsToDivest,
   officialInterestsPath,
-  postChangePath,
 } from './interest.ts'
 import type {InterestTable, PostChangeTable} from './tables.ts'
 
+/** The tone of each step of a position change, in their order. */
+export const postChangeTones = {
+  toDeclare: 'attention',
+  toGiveUp: 'attention',
+  toNotify: 'attention',
+  done: 'good',
+  waived: 'neutral',
+  void: 'neutral',
+}
+
+export function getPostChangeProgress(
+  change: PostChangeTable,
+  interests: readonly InterestTable[],
+): keyof typeof postChangeTones {
+  if (change.state !== 'standing') return change.state
+  if (isAwaitingInterestDeclaration(change)) return 'toDeclare'
+  if (listInterestsToDivest(change, interests).some(({givenUpOn}) => !givenUpOn)) return 'toGiveUp'
+  return change.naccToldOn ? 'done' : 'toNotify'
+}
+
 export function buildPostChangeBadge(change: PostChangeTable, interests: readonly InterestTable[], t: Translate) {
-  const badge = (tone: string, key: string) => ({tone, label: t(`postChange.stands.${key}`)})
-  if (change.state !== 'standing') return badge('neutral', change.state)
-  if (isAwaitingInterestDeclaration(change)) return badge('attention', 'toDeclare')
-  if (listInterestsToDivest(change, interests).some(({givenUpOn}) => !givenUpOn)) return badge('attention', 'toGiveUp')
-  return change.naccToldOn ? badge('good', 'done') : badge('attention', 'toNotify')
-}
-
-type PostChangeListData = {
-  changes: PostChangeTable[]
-  interests: InterestTable[]
-  names: Map<string, string>
-  ownId: string | null
-}
-
-/** Builds the page that lists position changes, followed by the other officials who have declared an interest. */
-export function postChangeListPage({changes, interests, names, ownId}: PostChangeListData, reader: PageViewerContext) {
-  const {lang, t} = reader
-  const place = {
-    ...pageHead(t('interest.many')),
-    lead: t('postChange.lead'),
-    add: ownId && officialInterestsPath(ownId),
-    addLabel: t('interest.own'),
-    ...giftTabs(interestsPath, reader),
-    empty: {why: t('postChange.none'), todo: null, action: null},
-  }
-  const items = [
-    ...changes.map((change) => {
-      const {id, name, postTaken, postLeft, effectiveOn} = change
-      const day = formatDay(effectiveOn, lang, 'short')
-      return {
-        href: postChangePath(id),
-        name,
-        postTaken,
-        postLeft,
-        day,
-        badge: buildPostChangeBadge(change, interests, t),
-      }
-    }),
-    ...[...names].map(([id, name]) => ({
-      ...{href: officialInterestsPath(id), name, postTaken: null, postLeft: null, day: null},
-      badge: {tone: 'info', label: t('interest.volunteered')},
-    })),
-  ]
-  return listPage(
-    place,
-    'postChange.field.name',
-    items,
-    [
-      {label: 'postChange.field.postTaken', of: ({postTaken}) => postTaken ?? '–'},
-      {label: 'postChange.field.postLeft', of: ({postLeft}) => postLeft ?? '–'},
-      {label: 'postChange.field.effectiveOn', of: ({day}) => day ?? '–', as: 'nowrap'},
-      {label: 'gift.standing', of: ({badge}) => badge},
-    ],
-    t,
-  )
+  const progress = getPostChangeProgress(change, interests)
+  return {tone: postChangeTones[progress], label: t(`postChange.stands.${progress}`)}
 }
 
 /**

@@ -1,10 +1,10 @@
-import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {can, type Deps, type Translate} from '#core'
+import {forbidden, idPattern} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {findDeletionMarker, showDeletedRecord} from '#services/disposal'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {loadListPage} from '#services/lists'
 import {buildScanOptions, mistakenlyAttachedScansField, removeScans} from '#services/signatures'
 import {
   type Ctx,
@@ -28,7 +28,8 @@ import {loadGiftLaw} from '../gift/law.ts'
 import {requireStateAllowsChange, validatePastActionDate} from '../record-changes.ts'
 import * as act from './interest.actions.ts'
 import {postChangeDateOrder} from './interest.invariants.ts'
-import {buildPostChangeBadge, interestsCard, postChangeListPage, postChangePage} from './interest.page.ts'
+import {postChangeList} from './interest.list.ts'
+import {buildPostChangeBadge, interestsCard, postChangePage} from './interest.page.ts'
 import {interests, listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
   interestPath,
@@ -84,7 +85,7 @@ const postChangeCorrection = postChanges.correction({
 })
 
 export function interestRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: interestsPath, page: (ctx) => loadList(ctx, deps)})
+  router.get(interestsPath, (ctx) => showListOrOwnInterests(ctx, deps))
   router.get(officialInterestsPath(':id'), (ctx) => showById(ctx, deps))
   interestFormRoutes(router, deps)
   router.get(postChangePath(':id'), (ctx) => showPostChange(ctx, deps))
@@ -232,21 +233,12 @@ const interestsView = 'integrity/interest/show'
 /**
  * Loads the list of position changes and interests. A user who may not see that list gets their own interests instead.
  */
-async function loadList(ctx: Ctx, deps: Deps) {
-  const reader = getPageViewerContext(ctx, deps)
-  const ownId = ctx.state.caller.actor.officialId
-  const {db} = deps
-  if (!canSome(reader.ability, 'list', interestSubject)) {
-    if (!ownId) throw notFound()
-    return {view: interestsView, model: await loadInterests(ctx, deps, ownId)}
-  }
-  const changes = await postChanges.all(db, reader.ability).orderBy('effectiveOn', 'desc').orderBy('id').execute()
-  const all = await interests.all(db, reader.ability).where('withdrawnOn', 'is', null).execute()
-  const others = all
-    .map(({officialId}) => officialId)
-    .filter((id) => !changes.some(({officialId}) => officialId === id))
-  const names = await interests.names(db, ['', ...new Set(others)], reader.lang)
-  return postChangeListPage({changes, interests: all, names, ownId}, reader)
+async function showListOrOwnInterests(ctx: Ctx, deps: Deps): Promise<void> {
+  const {ability, actor} = ctx.state.caller
+  if (actor.officialId && !postChangeList.allows(ability, actor))
+    return show(ctx, deps, interestsView, await loadInterests(ctx, deps, actor.officialId))
+  const {model, status} = await loadListPage(ctx, deps, postChangeList)
+  show(ctx, deps, 'lists/page', model, status)
 }
 
 /**

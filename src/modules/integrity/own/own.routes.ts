@@ -1,9 +1,8 @@
 import {type Deps, recordReadAccess, type Translate} from '#core'
 import {notFound} from '#lib'
 import {showIssuedDocument} from '#services/documents'
-import {listRoutes} from '#services/lists'
 import {holidayCalendar} from '#services/settings'
-import {type Ctx, pageHead, type Routes, translatorFor} from '#web'
+import {type Ctx, pageHead, type Routes, show, translatorFor} from '#web'
 import {calculateDeadlineTiming} from '../clock/clock.ts'
 import {listDocketDeadlines} from '../clock/clocks.ts'
 import {dockets, loadDossiers} from '../docket/docket.store.ts'
@@ -55,11 +54,7 @@ function ownCasesPage(served: readonly ServedCase[], documents: ReadonlySet<stri
 }
 
 export function ownCaseRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: ownCasesPath,
-    view: 'integrity/own/index',
-    page: (ctx) => loadOwnCasesPage(ctx, deps),
-  })
+  router.get(ownCasesPath, async (ctx) => show(ctx, deps, 'integrity/own/index', await loadOwnCasesPage(ctx, deps)))
   router.get(`${ownCasesPath}/:step`, (ctx) => showDocument(ctx, deps))
 }
 

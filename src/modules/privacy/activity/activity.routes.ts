@@ -1,56 +1,30 @@
 import {canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
-import {findRootUnitId} from '#modules/compliance'
 import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {type Ctx, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
 import {describePersonalDataColumns} from '../copy/copy.text.ts'
 import {requireOwnProvinceId} from '../law.ts'
 import {buildPrivacyDocument, privacyDocumentView} from '../paper.ts'
 import {type PrivacyCardBuilder, privacyCrumb} from '../privacy.ts'
 import {processingActivityFields, saveProcessingActivity} from './activity.actions.ts'
-import {
-  processingActivitiesPath,
-  processingActivityPath,
-  processingActivitySubject,
-  selectProcessingActivities,
-} from './activity.store.ts'
-import {
-  buildProcessingRecordBlocks,
-  describeProcessingActivity,
-  listProcessingActivities,
-  type ProcessingActivity,
-} from './activity.ts'
+import {loadProcessingActivities, processingActivityBadge, processingActivityList} from './activity.list.ts'
+import {processingActivitiesPath, processingActivityPath, processingActivitySubject} from './activity.store.ts'
+import {buildProcessingRecordBlocks, describeProcessingActivity, type ProcessingActivity} from './activity.ts'
 
 const canEdit = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'edit', processingActivitySubject)
 const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: processingActivitiesPath}]
-/** Lists all processing activities. Before the units are imported, only the built-in activities exist. */
-async function loadActivities({db}: Deps, t: Translate) {
-  const unitId = await findRootUnitId(db)
-  return listProcessingActivities(unitId === null ? [] : await selectProcessingActivities(db, unitId), t)
-}
-
-function badgeOf({row}: ProcessingActivity, t: Translate) {
-  if (!row) return {tone: 'attention', label: t('processing.open')}
-  return row.ended
-    ? {tone: 'neutral', label: t('processing.field.ended')}
-    : {tone: 'good', label: t('processing.whole')}
-}
 
 export const processingActivityCard: PrivacyCardBuilder = async (deps, _caller, lang) => {
   const t = translator(lang)
-  const all = (await loadActivities(deps, t)).filter(({row}) => !row?.ended)
+  const all = (await loadProcessingActivities(deps, t)).filter(({row}) => !row?.ended)
   const lead = t('processing.card', {all: all.length, open: all.filter(({row}) => !row).length})
   return {title: t('processing.many'), lead, href: processingActivitiesPath, items: []}
 }
 
 export function processingActivityRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: processingActivitiesPath,
-    view: 'privacy/activities',
-    page: (ctx) => loadList(ctx, deps),
-  })
+  serveList(router, deps, processingActivityList)
   router.get(`${processingActivitiesPath}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'processing',
@@ -95,28 +69,11 @@ export function processingActivityRoutes(router: Routes, deps: Deps): void {
 }
 
 async function requireActivity(ctx: Ctx, deps: Deps): Promise<ProcessingActivity> {
-  const found = (await loadActivities(deps, translatorFor(ctx))).find(({key, row}) =>
+  const found = (await loadProcessingActivities(deps, translatorFor(ctx))).find(({key, row}) =>
     [key, row?.id].includes(String(ctx.params.key)),
   )
   if (!found) throw notFound()
   return found
-}
-
-async function loadList(ctx: Ctx, deps: Deps) {
-  const t = translatorFor(ctx)
-  const rows = (await loadActivities(deps, t)).map((it) => ({
-    href: processingActivityPath(it.key),
-    name: it.name,
-    whom: it.whom,
-    where: t(it.isOwn ? 'processing.inside' : 'processing.outside'),
-    badge: badgeOf(it, t),
-  }))
-  return {
-    ...pageHead(t('processing.many'), privacyCrumb(t)),
-    add: canEdit(ctx) ? `${processingActivitiesPath}/new` : null,
-    print: `${processingActivitiesPath}/print`,
-    rows,
-  }
 }
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
@@ -125,7 +82,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   show(ctx, deps, 'privacy/record', {
     ...pageHead(it.name, ...above(t)),
-    badge: badgeOf(it, t),
+    badge: processingActivityBadge(it, t),
     callout: null,
     ways: canEdit(ctx)
       ? [{label: t('processing.edit'), href: `${processingActivityPath(it.key)}/edit`, next: !it.row}]
@@ -142,7 +99,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translator('th')
-  const blocks = buildProcessingRecordBlocks(await loadActivities(deps, t), t)
+  const blocks = buildProcessingRecordBlocks(await loadProcessingActivities(deps, t), t)
   const sheet = {title: t('processing.many'), on: deps.clock.today(), back: processingActivitiesPath, blocks}
   await showDocument(
     ctx,

@@ -17,13 +17,26 @@ import {
   listPendingBreachNotices,
 } from './breach.ts'
 
-export function breachBadge(row: BreachTable, deps: Deps, t: Translate) {
+/** The tone of each step of a breach, by the message key of its label, in their order. */
+export const breachProgressTones = {
+  'privacy.late': 'danger',
+  'dataBreach.owed.notice': 'attention',
+  'dataBreach.owed.supplement': 'attention',
+  'dataBreach.owed.telling': 'attention',
+  'dataBreach.done': 'good',
+  'dataBreach.noNotice': 'neutral',
+}
+
+export function getBreachProgress(row: BreachTable, {clock}: Deps): keyof typeof breachProgressTones {
   const [next] = listPendingBreachNotices(row)
-  if (next === 'notice' && isInstantOverdue(row.dueAt, deps.clock)) return {tone: 'danger', label: t('privacy.late')}
-  if (next) return {tone: 'attention', label: t(`dataBreach.owed.${next}`)}
-  return row.notifiedAt
-    ? {tone: 'good', label: t('dataBreach.done')}
-    : {tone: 'neutral', label: t('dataBreach.noNotice')}
+  if (next === 'notice' && isInstantOverdue(row.dueAt, clock)) return 'privacy.late'
+  if (next) return `dataBreach.owed.${next}`
+  return row.notifiedAt ? 'dataBreach.done' : 'dataBreach.noNotice'
+}
+
+export function breachBadge(row: BreachTable, deps: Deps, t: Translate) {
+  const progress = getBreachProgress(row, deps)
+  return {tone: breachProgressTones[progress], label: t(progress)}
 }
 
 export const breachCrumbs = (t: Translate) => [privacyCrumb(t), {label: t('dataBreach.many'), href: breachesPath}]

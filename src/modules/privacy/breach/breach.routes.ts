@@ -5,9 +5,9 @@ import {showDestroyedRecord} from '#services/disposal'
 import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {buildScanOptions, mistakenlyAttachedScansField} from '#services/signatures'
-import {bangkokDateTime, bangkokDay, formatInstant} from '#thai'
+import {bangkokDateTime, bangkokDay} from '#thai'
 import {
   type Ctx,
   correctionReason,
@@ -23,7 +23,6 @@ import {
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {loadPrivacyLetterSigning} from '../paper.ts'
-import {privacyCrumb} from '../privacy.ts'
 import * as act from './breach.actions.ts'
 import {
   boundedDateField,
@@ -35,7 +34,8 @@ import {
   validateBreachDetails,
   validateBreachNotice,
 } from './breach.fields.ts'
-import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
+import {breachList} from './breach.list.ts'
+import {breachCrumbs, breachPage} from './breach.page.ts'
 import {
   breachNoticeTemplate,
   breachPrintPages,
@@ -46,7 +46,6 @@ import {breaches} from './breach.store.ts'
 import {
   type BreachStepName,
   type BreachTable,
-  breachesPath,
   breachPath,
   breachResponseSteps,
   breachSubject,
@@ -201,7 +200,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
 }
 
 export function breachRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, breachList(deps))
+  serveList(router, deps, breachList)
   breachFormRoutes(router, deps)
   router.get(breachRoute, (ctx) => showBreach(ctx, deps))
   for (const [name, paper] of Object.entries({notice: breachNoticeTemplate, telling: dataSubjectNotificationTemplate}))
@@ -213,36 +212,6 @@ export function breachRoutes(router: Routes, deps: Deps): void {
       await showIssuedDocument(ctx, deps, paper, id, {drafting: !(name === 'notice' ? notifiedAt : toldOn)})
     })
 }
-
-const breachList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: breachesPath,
-    messages: 'dataBreach',
-    lead: 'dataBreach.lead',
-    allows: (ability) => canSome(ability, 'know', breachSubject),
-    async items({ability, lang, t}) {
-      const rows = await breaches.all(deps.db, ability).orderBy('knownAt', 'desc').execute()
-      return rows.map((row) => ({
-        href: breachPath(row.id),
-        name: row.title,
-        known: formatInstant(row.knownAt, lang),
-        risk: t(`dataBreach.risk.${row.risk}`),
-        badge: breachBadge(row, deps, t),
-      }))
-    },
-    head: 'dataBreach.field.title',
-    columns: [
-      {label: 'dataBreach.field.knownAt', of: ({known}) => known, as: 'nowrap'},
-      {label: 'dataBreach.field.risk', of: ({risk}) => risk},
-      {label: 'privacy.state', of: ({badge}) => badge},
-    ],
-    above: (t) => [privacyCrumb(t)],
-    add: {
-      path: `${breachesPath}/new`,
-      label: 'dataBreach.step.new.title',
-      allows: (ability) => canSome(ability, 'edit', breachSubject),
-    },
-  })
 
 async function showBreach(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await createRecordByIdLoader(deps, breaches, 'know')(ctx)

@@ -1,51 +1,44 @@
-import {type Action, type Caller, can, canSome, type Deps, translator} from '#core'
+import {type Ability, type Action, type Caller, can, canSome, type Deps, translator} from '#core'
 import {shortIdCode} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {bangkokDay, type Day, formatDay, type Lang} from '#thai'
-import {buildPager, callout, pageHead, withQuery} from '#web'
+import {callout, pageHead} from '#web'
 import {loadDataRequestDueDateCalculator, requireOwnProvinceId} from '../law.ts'
 import {type PrivacyCardBuilder, privacyCrumb} from '../privacy.ts'
 import {canWithdrawDataRequest} from './request.actions.ts'
-import {dataRequests, listOpenDataRequests, listPendingFileCorrections} from './request.store.ts'
+import {listOpenDataRequests, listPendingFileCorrections} from './request.store.ts'
 import {
   dataRequestPath,
   getDataCopyDownloadDeadline,
   isDataCopyDownloadable,
-  ownDataRequestLinks,
   type RequestTable,
   requestBadge,
   requestSubject,
   requestsPath,
 } from './request.ts'
 
-const pageSize = 50
-
-const toListItem = (row: RequestTable, today: Day, lang: Lang, t = translator(lang)) => ({
-  href: dataRequestPath(row.id) as string | null,
-  name: row.applicant,
-  kind: t(`dataRequest.kind.${row.kind}`),
-  receivedOn: row.receivedOn,
-  dueOn: row.dueOn,
-  badge: requestBadge(row, today, t),
-})
+/** A request, or a pending correction of a personnel file (`file`), which has no page here and so no ID. */
+export type ListedDataRequest = Pick<
+  RequestTable,
+  'applicant' | 'channel' | 'receivedOn' | 'dueOn' | 'state' | 'answeredOn'
+> & {
+  id: string | null
+  kind: RequestTable['kind'] | 'file'
+}
 
 /**
  * Lists officials' pending requests to correct their personnel files, which have the same deadline as data subject
  * requests. The content is omitted, because only HR may read it.
  */
-async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
+export async function listFileCorrectionRows(deps: Deps, ability: Ability): Promise<ListedDataRequest[]> {
   if (!canSome(ability, 'record', requestSubject)) return []
   const {db} = deps
-  const t = translator(lang)
   const dueOf = await loadDataRequestDueDateCalculator(deps, db)
-  return (await listPendingFileCorrections(db, await requireOwnProvinceId(db))).map(
-    ({askedByName: name, askedAt, state}) => {
-      const receivedOn = bangkokDay(askedAt)
-      const dueOn = dueOf(receivedOn)
-      const badge = requestBadge({state, dueOn}, deps.clock.today(), t)
-      return {href: null, name, kind: t('dataRequest.atHr'), receivedOn, dueOn, badge}
-    },
-  )
+  return (await listPendingFileCorrections(db, await requireOwnProvinceId(db))).map(({askedByName, askedAt}) => {
+    const receivedOn = bangkokDay(askedAt)
+    const days = {receivedOn, dueOn: dueOf(receivedOn), answeredOn: null}
+    return {id: null, applicant: askedByName, kind: 'file', channel: 'page', state: 'waiting', ...days}
+  })
 }
 
 export const buildPendingDataRequestsCard: PrivacyCardBuilder = async (deps, caller, lang) => {
@@ -53,49 +46,21 @@ export const buildPendingDataRequestsCard: PrivacyCardBuilder = async (deps, cal
   const t = translator(lang)
   const today = deps.clock.today()
   const rows = (await listOpenDataRequests(deps.db, caller.ability)).filter(({state}) => state === 'waiting')
-  const waiting = [...rows.map((row) => toListItem(row, today, lang)), ...(await correctionItems(deps, caller, lang))]
+  const waiting = [...rows, ...(await listFileCorrectionRows(deps, caller.ability))]
   const items = waiting
     .sort((one, other) => one.dueOn.localeCompare(other.dueOn))
     .slice(0, 10)
-    .map(({name, kind, dueOn, href, badge}) => ({
-      label: `${name} ${kind}`,
-      note: t('dataRequest.due', {day: dueOn}),
-      href: href ?? requestsPath,
-      tone: badge.tone,
+    .map((row) => ({
+      label: `${row.applicant} ${t(`dataRequest.kind.${row.kind}`)}`,
+      note: t('dataRequest.due', {day: row.dueOn}),
+      href: row.id ? dataRequestPath(row.id) : requestsPath,
+      tone: requestBadge(row, today, t).tone,
     }))
   return {
     title: t('dataRequest.many'),
     lead: t('dataRequest.card', {waiting: waiting.length}),
     href: requestsPath,
     items,
-  }
-}
-
-/** Builds the list page: all unanswered requests, then the answered requests, newest first. */
-export async function requestsPage(deps: Deps, caller: Caller, before: string | null, lang: Lang) {
-  const {ability, actor} = caller
-  const t = translator(lang)
-  const today = deps.clock.today()
-  const all = dataRequests.all(deps.db, ability)
-  const waiting = before ? [] : await all.where('state', '=', 'waiting').orderBy('dueOn').execute()
-  const answered = await all
-    .where('state', '<>', 'waiting')
-    .$if(before !== null, (query) => query.where('id', '<', before ?? ''))
-    .orderBy('id', 'desc')
-    .limit(pageSize + 1)
-    .execute()
-  const items = (rows: RequestTable[]) => rows.map((row) => toListItem(row, today, lang))
-  const next = answered.length > pageSize ? withQuery(requestsPath, {before: answered[pageSize - 1]?.id}) : null
-  return {
-    ...pageHead(t('dataRequest.many'), privacyCrumb(t)),
-    record: canSome(ability, 'record', requestSubject) ? `${requestsPath}/new` : null,
-    own: actor.officialId && {...ownDataRequestLinks(actor.officialId), all: null},
-    rows: [
-      ...items(waiting),
-      ...(before ? [] : await correctionItems(deps, caller, lang)),
-      ...items(answered.slice(0, pageSize)),
-    ],
-    pager: buildPager(before && requestsPath, next),
   }
 }
 

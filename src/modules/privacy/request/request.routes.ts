@@ -3,8 +3,8 @@ import {conflict, forbidden, notFound, shortIdCode} from '#lib'
 import {showDestroyedRecord} from '#services/disposal'
 import {showDocument, showIssuedDocument, signedDocumentPart} from '#services/documents'
 import {listFileViews} from '#services/files'
-import {loadTimeline, parseBeforeCursor} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {loadTimeline} from '#services/history'
+import {serveList} from '#services/lists'
 import {buildScanOptions, mistakenlyAttachedScansField} from '#services/signatures'
 import {
   type Ctx,
@@ -14,7 +14,6 @@ import {
   field,
   formGroup,
   loadRecordPanels,
-  parseQueryParams,
   type Routes,
   show,
   translatorFor,
@@ -38,7 +37,8 @@ import {
   validateDataRequestAnswer,
   validateDateNotInFuture,
 } from './request.actions.ts'
-import {requestPage, requestsPage} from './request.page.ts'
+import {dataRequestList} from './request.list.ts'
+import {requestPage} from './request.page.ts'
 import {dataRequestAnswerLetterTemplate} from './request.paper.ts'
 import {dataRequestById, dataRequests} from './request.store.ts'
 import {
@@ -66,15 +66,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       ? buildScanOptions(await listFileViews(deps, requestSubject, row.id, t))
       : null,
   })
-  listRoutes(router, deps, {
-    path: requestsPath,
-    view: 'privacy/requests',
-    async page(ctx) {
-      const {caller, lang} = ctx.state
-      if (!canSome(caller.ability, 'know', requestSubject)) throw notFound()
-      return requestsPage(deps, caller, parseBeforeCursor(parseQueryParams(ctx).before), lang)
-    },
-  })
+  serveList(router, deps, dataRequestList)
   const ofOfficial = (name: string) => ({
     path: `${requestsPath}/${name}`,
     load(ctx: Ctx) {

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, recordKinds, type Translate, translator} from '#core'
+import {can, type Deps, recordKinds, type Translate, translator} from '#core'
 import {conflict, notFound, once} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {
@@ -11,7 +11,7 @@ import {
 } from '#services/approvals'
 import {buildDraftLinksNotice, showApprovedDocument, toBlockViews} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {loadOfficeNames} from '#services/signatures'
 import {bangkokDay, formatDay} from '#thai'
 import {
@@ -20,7 +20,6 @@ import {
   fact,
   field,
   formGroup,
-  listPage,
   pageHead,
   type Routes,
   show,
@@ -28,6 +27,7 @@ import {
 } from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
 import * as act from './disposal.actions.ts'
+import {disposalList} from './disposal.list.ts'
 import {buildDisposalListTable, disposalListTitle} from './disposal.paper.ts'
 import {disposals, listDisposalLines} from './retention.store.ts'
 import {
@@ -39,7 +39,6 @@ import {
   disposalBadge,
   disposalPath,
   disposalSubject,
-  disposalsPath,
   formatDisposalNumber,
   formatMinimumRetentionPeriod,
   isDisposalActive,
@@ -47,9 +46,6 @@ import {
   maxDisposalLines,
   newDisposalPath,
   retentionCrumbs,
-  retentionPageHead,
-  retentionPath,
-  retentionPeriodSubject,
 } from './retention.ts'
 
 /** Builds the title of the form that puts expired records on a new disposal list. */
@@ -88,7 +84,7 @@ function listingRoutes(router: Routes, deps: Deps): void {
       const lead = t('disposal.new.lead', {years, count: records.length, most: maxDisposalLines})
       return {title: listingTitle(kind, t), lead: `${lead} ${formatMinimumRetentionPeriod(t)}`}
     },
-    view: async ({expired}) => ((await expired()).records.length > 0 ? 'form' : 'list'),
+    view: async ({expired}) => ((await expired()).records.length > 0 ? 'form' : 'privacy/retention/none-expired'),
     async model({kind, expired}, {page}, ctx) {
       const {years, records} = await expired()
       return records.length > 0 ? page() : noExpiredRecordsPage(kind, years, translatorFor(ctx))
@@ -115,20 +111,14 @@ async function loadDisposalKind(ctx: Ctx, deps: Deps) {
 
 function noExpiredRecordsPage(kind: string, years: number, t: Translate) {
   const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
-  return listPage(
-    {...pageHead(listingTitle(kind, t), ...retentionCrumbs('retention', t)), empty},
-    'disposal.one',
-    [],
-    [],
-    t,
-  )
+  return {...pageHead(listingTitle(kind, t), ...retentionCrumbs('retention', t)), empty}
 }
 
 const disposalRoute = disposalPath(':id')
 
 export function disposalRoutes(router: Routes, deps: Deps): void {
   listingRoutes(router, deps)
-  listRoutes(router, deps, disposalList(deps))
+  serveList(router, deps, disposalList)
   router.get(disposalRoute, (ctx) => showList(ctx, deps))
   router.get(`${disposalRoute}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup<DisposalTable>(router, deps, {
@@ -182,35 +172,6 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
 }
 
 const formatListTitle = (list: DisposalTable, t: Translate) => t('disposal.title', {number: formatDisposalNumber(list)})
-
-const disposalList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: disposalsPath,
-    messages: 'disposal',
-    allows: (ability) => canSome(ability, 'read', retentionPeriodSubject),
-    async items({ability, lang, t}) {
-      const lists = await disposals.all(deps.db, ability).orderBy('id', 'desc').execute()
-      return lists.map((list) => ({
-        href: disposalPath(list.id),
-        name: formatListTitle(list, t),
-        under: t(`retention.kind.${list.kind}`),
-        listed: formatDay(bangkokDay(list.recordedAt), lang, 'short'),
-        badge: disposalBadge(list, t),
-      }))
-    },
-    columns: [
-      {label: 'disposal.listedOn', of: ({listed}) => listed, as: 'nowrap'},
-      {label: 'disposal.field.state', of: ({badge}) => badge},
-    ],
-    place: ({t}) => ({
-      ...retentionPageHead('disposal', t),
-      empty: {
-        why: t('disposal.none'),
-        todo: t('disposal.todo'),
-        action: {label: t('retention.many'), href: retentionPath},
-      },
-    }),
-  })
 
 /**
  * Loads the lines of a disposal list, with each line's current outcome and its label, and counts the records to be

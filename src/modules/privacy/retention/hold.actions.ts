@@ -1,5 +1,6 @@
 import {type Ability, can, canSome, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
+import {findRootUnitId} from '#modules/compliance'
 import {arabicDigits, type Day} from '#thai'
 import {acquireRetentionLock} from './disposal.actions.ts'
 import {legalHolds} from './retention.store.ts'
@@ -49,6 +50,21 @@ export const findRecordIdByReference = async (
  * The input for a legal hold, which covers a person, a record type, or one record identified by its type and reference
  * number.
  */
+/**
+ * Lists the record types that the form for a new hold offers. Returns null if the user may not place a hold of this
+ * scope.
+ */
+export async function listHoldKindChoices(
+  deps: Deps,
+  ability: Ability,
+  scope: LegalHoldScope,
+): Promise<string[] | null> {
+  const unitId = await findRootUnitId(deps.db)
+  if (scope === 'person') return canPlaceHoldOnPerson(ability, unitId) ? [] : null
+  const kinds = await listRecordTypesForLegalHold(deps, ability, unitId, scope)
+  return kinds.length > 0 ? kinds : null
+}
+
 export type NewHold = {reason: string; person?: string; kind?: string; reference?: string}
 
 /**

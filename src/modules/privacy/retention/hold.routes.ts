@@ -1,17 +1,15 @@
 import {can, type Deps, type Translate, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
-import {findRootUnitId} from '#modules/compliance'
 import {loadTimeline} from '#services/history'
 import type {LegalHoldTable} from '#services/jobs'
-import {listRoutes} from '#services/lists'
-import {bangkokDay, formatDay} from '#thai'
+import {serveList} from '#services/lists'
+import {formatDay} from '#thai'
 import {
   type Ctx,
   createRecordByIdLoader,
   fact,
   field,
   formGroup,
-  listPage,
   pageHead,
   type Routes,
   show,
@@ -19,42 +17,27 @@ import {
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {
-  canPlaceHoldOnPerson,
   findRecordIdByReference,
   type LegalHoldScope,
-  legalHoldScopes,
-  listRecordTypesForLegalHold,
+  listHoldKindChoices,
   type NewHold,
   placeHold,
   releaseHold,
 } from './hold.actions.ts'
-import {requireRetentionAccess} from './period.routes.ts'
+import {legalHoldList} from './hold.list.ts'
 import {legalHolds} from './retention.store.ts'
 import {
   formatLegalHoldName,
+  legalHoldBadge,
   legalHoldPath,
   legalHoldSubject,
-  legalHoldsPath,
+  newLegalHoldPath,
   retentionCrumbs,
-  retentionPageHead,
   stripNameTitles,
 } from './retention.ts'
 
-const newPath = (scope: LegalHoldScope) => `${legalHoldsPath}/new/${scope}`
-
-/**
- * Lists the record types that the form for a new hold offers. Returns null if the user may not place a hold of this
- * scope.
- */
-async function listKindChoices({state: {caller}}: Ctx, deps: Deps, scope: LegalHoldScope): Promise<string[] | null> {
-  const unitId = await findRootUnitId(deps.db)
-  if (scope === 'person') return canPlaceHoldOnPerson(caller.ability, unitId) ? [] : null
-  const kinds = await listRecordTypesForLegalHold(deps, caller.ability, unitId, scope)
-  return kinds.length > 0 ? kinds : null
-}
-
 export function legalHoldRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: legalHoldsPath, view: 'privacy/retention/holds', page: (ctx) => loadHolds(ctx, deps)})
+  serveList(router, deps, legalHoldList)
   newHoldRoutes(router, deps)
   router.get(legalHoldPath(':id'), (ctx) => showHold(ctx, deps))
   const form = formGroup<LegalHoldTable>(router, deps, {
@@ -87,8 +70,8 @@ function newHoldRoutes(router: Routes, deps: Deps): void {
   const kindAmong = (kinds: string[]) => ({kind: field.radios(kinds, 'retention.kind')})
   const reason = field.textarea(2000, {help: true, rows: 3})
   const placing = (scope: LegalHoldScope) => ({
-    path: newPath(scope),
-    load: async (ctx: Ctx) => orNotFound(await listKindChoices(ctx, deps, scope)),
+    path: newLegalHoldPath(scope),
+    load: async (ctx: Ctx) => orNotFound(await listHoldKindChoices(deps, ctx.state.caller.ability, scope)),
     values: (kinds: string[]) => (kinds.length === 1 ? {kind: kinds[0]} : {}),
     page: (_: unknown, t: Translate) => ({title: t(`hold.new.${scope}`), lead: t(`hold.keeps.${scope}`)}),
     run: (tx: Tx, _: unknown, input: NewHold) => placeHold(tx, deps, scope, input),
@@ -114,47 +97,6 @@ function newHoldRoutes(router: Routes, deps: Deps): void {
   form('kind', {...placing('kind'), fields: {...kindAmong([]), reason}, adapt: kindAmong})
 }
 
-const holdBadge = ({releasedOn}: LegalHoldTable, t: Translate) =>
-  releasedOn ? {tone: 'neutral', label: t('hold.state.released')} : {tone: 'attention', label: t('hold.state.held')}
-
-async function loadHolds(ctx: Ctx, deps: Deps) {
-  const ability = requireRetentionAccess(ctx)
-  const t = translatorFor(ctx)
-  const rows = await legalHolds.all(deps.db, ability).orderBy('id', 'desc').execute()
-  const items = rows
-    .toSorted((one, other) => Number(one.releasedOn !== null) - Number(other.releasedOn !== null))
-    .map((hold) => ({
-      href: legalHoldPath(hold.id),
-      name: formatLegalHoldName(hold, t),
-      under: hold.reason,
-      placed: formatDay(bangkokDay(hold.recordedAt), ctx.state.lang, 'short'),
-      badge: holdBadge(hold, t),
-    }))
-  const menu = []
-  for (const scope of legalHoldScopes)
-    if (await listKindChoices(ctx, deps, scope))
-      menu.push({label: t(`hold.new.${scope}`), href: newPath(scope), icon: 'lock'})
-  const [first, ...others] = menu
-  const empty = {why: t('hold.none'), todo: null, action: null}
-  const place = {
-    ...retentionPageHead('hold', t),
-    add: first?.href ?? null,
-    addLabel: first?.label ?? '',
-    menu: others,
-    empty,
-  }
-  return listPage(
-    place,
-    'hold.what',
-    items,
-    [
-      {label: 'hold.placedOn', of: (it) => it.placed, as: 'nowrap'},
-      {label: 'disposal.field.state', of: (it) => it.badge},
-    ],
-    t,
-  )
-}
-
 async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
   const hold = await createRecordByIdLoader(deps, legalHolds, 'read')(ctx)
   const {caller, lang} = ctx.state
@@ -167,7 +109,7 @@ async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
     id: hold.id,
     version: hold.version,
     ...pageHead(formatLegalHoldName(hold, t), ...retentionCrumbs('hold', t)),
-    badge: holdBadge(hold, t),
+    badge: legalHoldBadge(hold, t),
     lead: t(releasedOn ? 'hold.release.said' : `hold.keeps.${hold.scope}`),
     release: mayRelease ? `${legalHoldPath(hold.id)}/release` : null,
     facts: Object.entries(facts).map(([name, value]) => fact(t(`hold.field.${name}`), value)),

@@ -37,6 +37,7 @@ const restoreTasks: TaskLoader = async ({db}) => {
 export const retention: Module = {
   name: 'retention',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   records: {...retentionPeriods.record, ...disposals.record, ...legalHolds.record},
   documents: {
     'disposal-list': {approval: async () => (await import('./disposal.paper.ts')).disposalApprovalKind},

@@ -1,12 +1,11 @@
 // Retention periods of each record type, disposal lists of expired records, and legal holds that prevent destruction.
 
-import type {Deps, Role, Translate} from '#core'
+import {type Ability, canSome, type Deps, type Role, type Translate} from '#core'
 import {notFound} from '#lib'
 import shipped from '#rules/parameters/retention.json' with {type: 'json'}
 import type {DisposableRecordSearchContent, DisposableRecordType} from '#services/disposal'
 import type {LegalHoldTable} from '#services/jobs'
 import {addDays, addYears, buildNormalisedSearchText, type Day, nameWithoutTitle, splitTitle} from '#thai'
-import {pageHead} from '#web'
 import {type PrivacyRecordColumns, privacyCrumb, privacyPath} from '../privacy.ts'
 
 declare module '#core' {
@@ -68,6 +67,7 @@ export const disposalsAfterRestorePath = `${privacyPath}/restore`
 export const disposalsRepeatedEventType = 'backup.restore.disposals-repeated'
 export const legalHoldsPath = `${privacyPath}/holds`
 export const legalHoldPath = (id: string): string => `${legalHoldsPath}/${id}`
+export const newLegalHoldPath = (scope: LegalHoldTable['scope']): string => `${legalHoldsPath}/new/${scope}`
 
 export const maxRetentionYears = 100
 export const maxDisposalLines = 500
@@ -164,6 +164,9 @@ export const formatDisposalNumber = ({number, year}: Pick<DisposalTable, 'number
 export const formatLegalHoldName = ({scope, kind, reference, person}: LegalHoldTable, t: Translate): string =>
   person ?? t(`hold.name.${scope}`, {kind: t(`retention.kind.${kind}`), reference: reference ?? ''})
 
+export const legalHoldBadge = ({releasedOn}: LegalHoldTable, t: Translate) =>
+  releasedOn ? {tone: 'neutral', label: t('hold.state.released')} : {tone: 'attention', label: t('hold.state.held')}
+
 const tones = {proposed: 'info', returned: 'attention', approved: 'attention', destroyed: 'good'} as Record<
   string,
   string
@@ -181,10 +184,11 @@ export const retentionCrumbs = (page: keyof typeof pages, t: Translate) => [
   {label: t(`${page}.many`), href: pages[page]},
 ]
 
-/** Builds the title, breadcrumbs and tabs of the page for retention periods, disposal lists or legal holds. */
-export const retentionPageHead = (page: keyof typeof pages, t: Translate) => ({
-  ...pageHead(t(`${page}.many`), privacyCrumb(t)),
+export const canReadRetention = (ability: Ability): boolean => canSome(ability, 'read', retentionPeriodSubject)
+
+/** Builds the breadcrumbs, lead and tabs of the page for retention periods, disposal lists or legal holds. */
+export const buildRetentionPageParts = (page: keyof typeof pages, t: Translate) => ({
+  above: [privacyCrumb(t)],
   lead: t(`${page}.lead`),
-  tabsLabel: t('retention.many'),
   tabs: Object.entries(pages).map(([name, href]) => ({label: t(`${name}.many`), href, current: name === page})),
 })

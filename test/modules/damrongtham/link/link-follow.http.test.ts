@@ -28,7 +28,7 @@ test('an unacknowledged referral counts as received after 7 days, and only a rec
   const {deps, officer, contact, on, sorted} = await setUpReferralOffice(t)
   const one = await (await sorted()).sent()
   const other = await (await sorted()).sent()
-  const overdue = async () => (await officer.getJson('/damrongtham/links?show=overdue')).json().rows.length
+  const overdue = async () => (await officer.getJson('/damrongtham/links?show=overdue')).json().items.length
   on('2027-02-06')
   t.is(await overdue(), 0)
   on('2027-02-07')

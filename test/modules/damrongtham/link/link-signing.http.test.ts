@@ -58,7 +58,7 @@ test('a draft is shown as returned only after its signer has sent it back', asyn
   const link = await (await sorted()).proposed({asDraft: 'on'})
   const labels = async () => [
     (await link.page()).badge.label,
-    (await officer.getJson('/damrongtham/links?show=all')).json().rows[0].badge.label,
+    (await officer.getJson('/damrongtham/links?show=all')).json().items[0].state,
   ]
   t.deepEqual(await labels(), ['ร่าง', 'ร่าง'])
   t.regex((await officer.get('/')).text, /เสนอร่างหนังสือส่งต่อ/)

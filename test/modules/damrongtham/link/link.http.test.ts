@@ -68,7 +68,7 @@ test('an agency can open only its own referrals, and neither the matter nor the 
   ]
   for (const who of others)
     for (const path of ['', '/print', '/answer']) t.is((await who.get(link.address + path)).status, 404)
-  t.deepEqual((await others[0]?.getJson('/damrongtham/links?show=all'))?.json().rows, [])
+  t.deepEqual((await others[0]?.getJson('/damrongtham/links?show=all'))?.json().items, [])
   t.is((await (await as('unit-head', district)).get(`${link.address}/answer`)).status, 200)
   t.is((await contact.get(matter.address)).status, 404)
   t.like(await link.page(contact), {allHistory: null, facts: [{label: 'หน่วยงาน'}]})

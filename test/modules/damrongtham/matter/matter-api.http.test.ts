@@ -1,4 +1,5 @@
 import test from 'ava'
+import {translator} from '#core'
 import {newId, pluckIds} from '#lib'
 import {matterPageSize} from '#modules/damrongtham/list/list.ts'
 import {loadPetitioner} from '#modules/damrongtham/matter/matter.store.ts'
@@ -21,9 +22,13 @@ test('a program lists the matters of the page in its order, and filters by a lab
   for (let count = 0; count < matterPageSize; count++) await matter()
   const program = await createApiClient(officer)
   const pages = await readAllPages(program, list)
-  t.like(pages, {length: 2, 0: {items: (await officer.getJson(list)).json().items}, 1: {items: [{id: old.id}]}})
-  const {options} = (await officer.getJson(`${list}?lang=en`)).json().filters.fields[0]
-  const {label} = options.find(({value}: {value: string}) => value === 'ours')
+  const onPage = pluckIds((await officer.getJson(list)).json().items).map((id) => ({id}))
+  t.like(pages, {length: 2, 0: {items: onPage}, 1: {items: [{id: old.id}]}})
+  t.like((await program.get(`${list}?countBy=state`)).json().counts.lines, [
+    {keys: ['รอคัดกรอง'], count: matterPageSize},
+    {keys: ['ศูนย์ดำเนินการ'], count: 1},
+  ])
+  const label = translator('en')('matter.state.ours')
   for (const query of ['topic=หัวข้อที่เลิกใช้', 'district=-', 'state=ours', `state=${label}`, 'q=1/2570'])
     t.deepEqual(pluckIds((await program.get(`${list}?${query}`)).json().items), [old.id], query)
   t.regex((await program.get(`${list}?topic=ถนน น้ำ และไฟฟา`)).json().error.fields.topic, /ถนน น้ำ และไฟฟ้า/)

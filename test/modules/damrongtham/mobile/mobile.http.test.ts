@@ -23,10 +23,11 @@ test('a mobile service day can be planned, postponed, cancelled and rescheduled,
   t.is(await status('result', {people: '5', version: '2'}), 409)
   t.is(await status('cancellation', {why: 'น้ำท่วม', version: '1'}), 409)
   t.is(await status('cancellation', {why: 'น้ำท่วม', version: '2'}), 303)
-  t.like((await governor.getJson(mobile)).json().totals, {all: 1, cancelled: 1})
+  t.like((await governor.getJson(mobile)).json().items, {length: 1, 0: {state: 'ยกเลิก', people: null}})
   t.is(await status('postponement', {onDay: '1/10/2570', why: 'น้ำลดแล้ว', version: '3'}), 303)
   t.regex((await governor.get(outing)).text, /กำหนดเดิม<\/dt><dd>15 มกราคม/)
-  t.like((await governor.getJson(`${mobile}?year=2571`)).json().totals, {all: 1, cancelled: 0})
+  t.like((await governor.getJson(`${mobile}?year=2571`)).json().items, {length: 1, 0: {state: 'เลื่อนวันแล้ว'}})
+  t.like((await governor.getJson(`${mobile}?year=all`)).json(), {total: 1})
   t.deepEqual([(await governor.get(`${outing}/edit`)).status, (await contact.get(outing)).status], [403, 404])
 })
 
@@ -73,7 +74,7 @@ test('a matter is linked to its mobile service day once, is accepted even if tha
   t.regex((await officer.get(path)).text, /บ้านนาป่ง/)
   await put({state: 'handed-over'})
   t.deepEqual(await taken(), ['1/2570'])
-  t.is((await officer.getJson(mobile)).json().totals.matters, 1)
+  t.is((await officer.getJson(mobile)).json().items[0].matters, 1)
 })
 
 test('the villages of a mobile service day can be corrected', async (t) => {

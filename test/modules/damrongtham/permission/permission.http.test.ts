@@ -169,9 +169,9 @@ test('the demo data has open and ended permit applications, and one can be withd
   const listed = async (query = '') => (await officer.getJson(permitRequestsPath + query)).json().items
   const [latest, ...others] = await listed()
   t.deepEqual(
-    others.map(({badge}: {badge: {label: string}}) => badge.label),
+    others.map(({state}: {state: string}) => state),
     ['กำลังพิจารณา', 'ล่าช้า'],
   )
   await officer.post(`${latest.href}/withdrawal`, {grounds: 'ขอถอน', withdrawnOn: '15/1/2570'})
-  t.is((await listed('?ended=yes')).length, 2)
+  t.deepEqual([(await listed('?show=ended')).length, (await listed('?show=all')).length], [2, 4])
 })

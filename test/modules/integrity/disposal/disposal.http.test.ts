@@ -192,7 +192,7 @@ test('destroying a case keeps its orders, personnel file entry and committee res
     {kind: 'docket-paper'},
   ])
   t.deepEqual([(await secretary.get(item)).status, (await member.get(item)).status], [200, 404])
-  t.like((await successor.getJson(path)).json(), {items: [{href: paper, under: '1/2570'}], total: 1})
+  t.like((await successor.getJson(path)).json(), {items: {length: 1, 0: {href: paper, letter: '1/2570'}}})
   t.regex((await successor.get(paper)).text, new RegExp(accused.name))
   t.is((await officer.get(paper)).status, 404)
 

@@ -107,7 +107,7 @@ test('leaving a position with disclosure duties requires only notifying the anti
   t.regex((await officer.get((await listed())[0].href)).text, /อีก 2 ปี จนถึงวันที่ 9 ม\.ค\. 2572/)
   await order({kind: 'cancel', correctsOrderId})
   t.deepEqual(await outcomes(), [])
-  t.is((await listed())[0].badge.label, 'คำสั่งถูกยกเลิกหรือแก้ไข')
+  t.is((await listed())[0].state, 'คำสั่งถูกยกเลิกหรือแก้ไข')
 })
 
 test('after an official leaves, the Today page stops asking for their declaration of interests, but still asks HR to notify the anti-corruption commission', async (t) => {

@@ -129,6 +129,7 @@ export const centreRouteAccess: Record<string, RouteAccess> = {
   'POST /damrongtham/mobile/:id/result': keeps,
   'GET /damrongtham/matters/:id/visits/:visit/print': reads,
   'GET /damrongtham/mobile': reads,
+  'GET /damrongtham/mobile/export.xlsx': reads,
   'GET /damrongtham/mobile/print': reads,
   'GET /damrongtham/mobile/:id': reads,
   'GET /damrongtham/mobile/:id/print': reads,

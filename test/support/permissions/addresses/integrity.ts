@@ -47,6 +47,7 @@ export const integrityRouteAccess: Record<string, RouteAccess> = {
 
   // The routes that list dockets, and that manage who is involved in a docket or barred from it.
   'GET /integrity/complaints': hasLists,
+  'POST /integrity/complaints': hasLists,
   'GET /integrity/complaints/export.xlsx': hasLists,
   'GET /integrity/cases': hasLists,
   'GET /integrity/cases/export.xlsx': hasLists,

@@ -41,10 +41,9 @@ export function buildDocketListQuery(
   {from, to, day, id, ...labels}: Values,
   limit = docketPageSize + 1,
 ) {
-  let query = db
-    .selectFrom('docket')
-    .where(preventIndexUse(docketAccessCondition(ability)))
-    .where(preventIndexUse(list === 'cases' ? sql`case_on is not null` : sql`case_on is null`))
+  let query = db.selectFrom('docket').where(preventIndexUse(docketAccessCondition(ability)))
+  if (list !== 'both')
+    query = query.where(preventIndexUse(list === 'cases' ? sql`case_on is not null` : sql`case_on is null`))
   if (state === 'open') query = query.where('closedOn', 'is', null)
   if (state === 'ended') query = query.where(preventIndexUse(sql`closed_on is not null`))
   if (from && to) query = query.where('receivedOn', '>=', from).where('receivedOn', '<=', to)
@@ -55,9 +54,9 @@ export function buildDocketListQuery(
   for (const word of Map.groupBy(Object.keys(labels), (name) => name.split(' ')[1]).values())
     query = query.where(searchWordCondition(word.map((name) => labels[name])))
   const page = query.select('id').orderBy('receivedOn', 'desc').orderBy('id', 'desc').limit(sql.lit(limit))
-  const names = sql<
-    string | null
-  >`(select group_concat(name) from accused where docket_id = docket.id and removed_reason is null)`
+  const ofAccused = (column: string) =>
+    sql<string | null>`(select group_concat(${sql.ref(column)}) from accused
+      where docket_id = docket.id and removed_reason is null)`
   return db
     .selectFrom(page.as('page'))
     .innerJoin('docket', 'docket.id', 'page.id')
@@ -71,23 +70,27 @@ export function buildDocketListQuery(
       'category',
       'receivedOn',
       'state',
-      names.as('accused'),
+      'channel',
+      'caseOn',
+      'closedOn',
+      ofAccused('name').as('accused'),
+      ofAccused('agencyId').as('agencyIds'),
     ])
     .orderBy('receivedOn', 'desc')
     .orderBy('docket.id', 'desc')
 }
 
-const createCachedListQuery = (ability: Ability, query: DocketListQuery) =>
-  cachedQuery((db, values: Values) => buildDocketListQuery(db, ability, query, values))
+const createCachedListQuery = (ability: Ability, query: DocketListQuery, limit: number) =>
+  cachedQuery((db, values: Values) => buildDocketListQuery(db, ability, query, values, limit + 1))
 
 const cache = createObjectCache<Ability, ReturnType<typeof createCachedListQuery>>(12)
 
 /** Loads a page of the dockets that the user may read, in one query. */
-export async function listDocketsOnPage(db: Reader, ability: Ability, query: DocketListQuery) {
+export async function listDocketsOnPage(db: Reader, ability: Ability, query: DocketListQuery, limit = docketPageSize) {
   const values = buildDocketQueryValues(query)
-  const shape = `${query.list} ${query.state} ${Object.keys(values)}`
-  const found = await cache(ability, shape, () => createCachedListQuery(ability, query))(db, values)
-  return {rows: found.slice(0, docketPageSize), more: found.length > docketPageSize}
+  const shape = `${query.list} ${query.state} ${limit} ${Object.keys(values)}`
+  const found = await cache(ability, shape, () => createCachedListQuery(ability, query, limit))(db, values)
+  return {rows: found.slice(0, limit), more: found.length > limit}
 }
 
 /** Lists all dockets that match the filters, without pagination. */
@@ -100,4 +103,4 @@ export const listAllMatchingDockets = (db: Reader, ability: Ability, query: Dock
     Number.MAX_SAFE_INTEGER,
   ).execute()
 
-export type DocketListResult = Awaited<ReturnType<typeof listDocketsOnPage>>
+export type ListedDocket = Awaited<ReturnType<typeof listAllMatchingDockets>>[number]

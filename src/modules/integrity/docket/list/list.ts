@@ -1,12 +1,9 @@
 // The two lists of dockets: complaints, and those that became cases.
 
 import {cleanText, type Day, isDay} from '#thai'
-import {withQuery} from '#web'
 import {choiceFilter, readFilters, yearFilter} from '#web/fields'
-import {complaintsPath, disciplinaryCasesPath} from '../docket.ts'
 
-export const docketListPaths = {complaints: complaintsPath, cases: disciplinaryCasesPath} as const
-export type DocketListName = keyof typeof docketListPaths
+export type DocketListName = 'complaints' | 'cases'
 
 export const docketStateFilters = ['open', 'ended', 'all'] as const
 
@@ -14,36 +11,37 @@ export const docketPageSize = 50
 const maxSearchWords = 6
 
 export type DocketListQuery = {
-  list: DocketListName
+  list: DocketListName | 'both'
   q: string
   state: (typeof docketStateFilters)[number]
   year: number | null
   after: {day: Day; id: string} | null
 }
 
-/** Returns the default status filter: open dockets, or all dockets when the user searches or selects a year. */
-export const defaultDocketStateFilter = ({q, year}: Pick<DocketListQuery, 'q' | 'year'>) =>
-  q === '' && year === null ? 'open' : 'all'
-
-/** Parses the query parameters of a docket list, ignoring invalid values. */
-export function parseDocketListQuery(list: DocketListName, query: Record<string, string>): DocketListQuery {
-  const words = cleanText((query.q ?? '').slice(0, 200)).split(' ')
-  const filters = readFilters(query, {year: yearFilter, state: choiceFilter(docketStateFilters)})
-  const sought = {q: words.slice(0, maxSearchWords).join(' '), year: filters.year ?? null}
-  const [, day = '', id = ''] = /^(.{10})_([0-9A-Z]{26})$/.exec(query.after ?? '') ?? []
-  const state = filters.state ?? defaultDocketStateFilter(sought)
-  return {list, ...sought, state, after: isDay(day) ? {day, id} : null}
+/**
+ * Reads the filters of a docket list. It has the open dockets, unless the user selects a state or a year.
+ * @throws Refusal invalid
+ */
+export function parseDocketListQuery(list: DocketListName, query: Readonly<Record<string, string>>): DocketListQuery {
+  const {
+    year = null,
+    state,
+    cases,
+  } = readFilters(query, {
+    year: yearFilter,
+    state: choiceFilter(docketStateFilters),
+    cases: choiceFilter(list === 'complaints' ? ['with'] : []),
+  })
+  return {list: cases ? 'both' : list, q: '', year, state: state ?? (year === null ? 'open' : 'all'), after: null}
 }
 
-export function serialiseDocketListQuery({q, year, state, after}: DocketListQuery): [string, string][] {
-  const fields = {
-    q,
-    year: String(year ?? ''),
-    state: state === defaultDocketStateFilter({q, year}) ? '' : state,
-    after: after ? `${after.day}_${after.id}` : '',
-  }
-  return Object.entries(fields).filter(([, value]) => value !== '')
+/** A search covers complaints and cases, in every state. */
+export function parseDocketSearch(text: string): DocketListQuery {
+  const q = cleanText(text.slice(0, 200)).split(' ').slice(0, maxSearchWords).join(' ')
+  return {list: 'both', q, year: null, state: 'all', after: null}
 }
 
-export const docketListPath = (params: DocketListQuery): string =>
-  withQuery(docketListPaths[params.list], serialiseDocketListQuery(params))
+export function parseDocketCursor(text = ''): DocketListQuery['after'] {
+  const [, day = '', id = ''] = /^(.{10})_([0-9A-Z]{26})$/.exec(text) ?? []
+  return isDay(day) ? {day, id} : null
+}

@@ -1,0 +1,122 @@
+import type {Deps} from '#core'
+import {findOpenAccountId} from '#services/accounts'
+import type {Day} from '#thai'
+import {band, dayCount, type ExpectedReports, fiscalYear, tally} from './expected.ts'
+import {readOfficeIds} from './offices.ts'
+
+type Db = Deps['db']
+
+const account = 'centre-head'
+
+/** Reads the matters from which the head of the centre is not barred. A bar also covers the matters merged with its own. */
+async function readUnbarredMatters(db: Db) {
+  const head = await db
+    .selectFrom('account')
+    .selectAll()
+    .where('id', '=', (await findOpenAccountId(db, account)) ?? '')
+    .executeTakeFirstOrThrow()
+  const matters = await db.selectFrom('matter').selectAll().execute()
+  const leadOf = new Map(matters.map(({id, joinedToId}) => [id, joinedToId ?? id]))
+  const bars = (await db.selectFrom('matterBar').selectAll().execute()).filter(
+    (bar) =>
+      bar.post === account || bar.accountId === head.id || (bar.officialId && bar.officialId === head.officialId),
+  )
+  const barred = new Set(bars.map(({matterId}) => leadOf.get(matterId)))
+  return matters.filter(({id}) => !barred.has(leadOf.get(id)))
+}
+
+const readPetitions = async (db: Db) =>
+  (await readUnbarredMatters(db)).filter(
+    ({state, outcome}) => state !== 'joined' && state !== 'handed-over' && outcome !== 'mistaken',
+  )
+
+const readReceivedThisYear = async (db: Db, today: Day) =>
+  (await readPetitions(db)).filter(({receivedOn}) => fiscalYear(receivedOn) === fiscalYear(today))
+
+const readClosed = async (db: Db) =>
+  (await readPetitions(db)).flatMap(({closedOn, ...rest}) =>
+    rest.state === 'closed' && closedOn ? {...rest, closedOn} : [],
+  )
+
+async function readReferrals(db: Db) {
+  const readable = new Set((await readUnbarredMatters(db)).map(({id}) => id))
+  const links = await db.selectFrom('link').selectAll().where('hidden', '=', 0).execute()
+  return links.filter(({matterId}) => readable.has(matterId))
+}
+
+const monthNumber = (day: Day) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7))
+
+const isInLast12Months = (day: Day, today: Day) =>
+  monthNumber(day) <= monthNumber(today) && monthNumber(day) > monthNumber(today) - 12
+
+function average<Row>(rows: Row[], keyOf: (row: Row) => string | null, amountOf: (row: Row) => number) {
+  const counts = tally(rows, (row) => [keyOf(row)])
+  const sums = Object.entries(tally(rows, (row) => [keyOf(row)], amountOf))
+  return Object.fromEntries(
+    sums.map(([key, sum]) => [key, Math.round((Number(sum) / Number(counts[key])) * 100) / 100]),
+  )
+}
+
+export const expectedReports: ExpectedReports = {
+  'desk.reports.byTopicAndDistrict': {
+    account,
+    calculate: async (db, today) => tally(await readReceivedThisYear(db, today), (it) => [it.topic, it.district]),
+  },
+  'desk.reports.byMonth': {
+    account,
+    async calculate(db, today) {
+      const received = (await readPetitions(db)).filter(({receivedOn}) => isInLast12Months(receivedOn, today))
+      return tally(received, ({receivedOn}) => [receivedOn.slice(0, 7)])
+    },
+  },
+  'desk.reports.byChannel': {
+    account,
+    calculate: async (db, today) => tally(await readReceivedThisYear(db, today), ({channel}) => [channel]),
+  },
+  'desk.reports.openByAge': {
+    account,
+    async calculate(db, today) {
+      const officeOf = await readOfficeIds(db)
+      const open = (await readPetitions(db)).filter(({state}) => state !== 'closed')
+      return tally(open, ({agencyId, receivedOn}) => [
+        officeOf(agencyId),
+        band(dayCount(receivedOn, today), [16, 31, 61, 91, 181]),
+      ])
+    },
+  },
+  'desk.reports.daysToClose': {
+    account,
+    calculate: async (db, today) =>
+      average(
+        (await readClosed(db)).filter(({closedOn}) => isInLast12Months(closedOn, today)),
+        ({topic}) => topic,
+        ({receivedOn, closedOn}) => dayCount(receivedOn, closedOn),
+      ),
+  },
+  'desk.reports.byOutcome': {
+    account,
+    async calculate(db, today) {
+      const closed = (await readClosed(db)).filter(({closedOn}) => fiscalYear(closedOn) === fiscalYear(today))
+      return tally(closed, ({outcome}) => [outcome])
+    },
+  },
+  'link.reports.overdue': {
+    account,
+    async calculate(db, today) {
+      const awaited = (await readReferrals(db)).filter(({state}) => state === 'sent')
+      return tally(awaited, ({agencyId, agencyName, dueOn}) => [
+        agencyId ?? agencyName,
+        dueOn && dueOn < today ? band(dayCount(dueOn, today), [16, 31, 61, 91]) : '(n/a)',
+      ])
+    },
+  },
+  'link.reports.daysToAnswer': {
+    account,
+    calculate: async (db, today) =>
+      average(
+        (await readReferrals(db)).filter((it) => it.sentOn && it.reportedOn && isInLast12Months(it.reportedOn, today)),
+        ({agencyId, agencyName}) => agencyId ?? agencyName,
+        ({sentOn, reportedOn}) => dayCount(sentOn ?? '', reportedOn ?? ''),
+      ),
+  },
+}

@@ -1,0 +1,67 @@
+import type {Deps} from '#core'
+import {findOpenAccountId} from '#services/accounts'
+import type {Day} from '#thai'
+import {type ExpectedReports, fiscalYear, tally} from './expected.ts'
+import {readOfficeIds} from './offices.ts'
+
+type Db = Deps['db']
+
+const account = 'hr-head'
+
+/** Reads the dockets that the head of HR manages or is assigned to, without those from which that person is barred. */
+async function readOwnDockets(db: Db, today: Day) {
+  const head = await db
+    .selectFrom('account')
+    .selectAll()
+    .where('id', '=', (await findOpenAccountId(db, account)) ?? '')
+    .executeTakeFirstOrThrow()
+  const duties = (await db.selectFrom('docketDuty').selectAll().where('accountId', '=', head.id).execute()).filter(
+    ({endedOn, restedOn, untilOn}) => !endedOn && !restedOn && (untilOn ?? today) >= today,
+  )
+  const bars = (await db.selectFrom('docketBar').selectAll().where('liftedReason', 'is', null).execute()).filter(
+    ({accountId, officialId}) => accountId === head.id || (officialId && officialId === head.officialId),
+  )
+  const dockets = await db.selectFrom('docket').selectAll().where('destroyedOn', 'is', null).execute()
+  return dockets.filter(
+    ({id, desk}) =>
+      (desk === account || duties.some(({docketId}) => docketId === id)) && !bars.some(({docketId}) => docketId === id),
+  )
+}
+
+const readComplaints = async (db: Db, today: Day) =>
+  (await readOwnDockets(db, today)).filter(
+    ({kind, state, joinedToId}) => kind === 'complaint' && state !== 'withdrawn' && joinedToId === null,
+  )
+
+export const expectedReports: ExpectedReports = {
+  'dockets.reports.byCategory': {
+    account,
+    calculate: async (db, today) =>
+      tally(await readComplaints(db, today), (it) => [it.category, fiscalYear(it.receivedOn)]),
+  },
+  'dockets.reports.byAgency': {
+    account,
+    async calculate(db, today) {
+      const officeOf = await readOfficeIds(db)
+      const accused = await db.selectFrom('accused').selectAll().where('removedReason', 'is', null).execute()
+      return tally(await readComplaints(db, today), ({id, receivedOn}) => {
+        const offices = new Set(accused.flatMap((who) => (who.docketId === id && officeOf(who.agencyId)) || []))
+        return [offices.size > 1 ? 'several' : ([...offices][0] ?? null), fiscalYear(receivedOn)]
+      })
+    },
+  },
+  'dockets.reports.byStage': {
+    account,
+    async calculate(db, today) {
+      const open = (await readOwnDockets(db, today)).filter(({caseOn, closedOn}) => caseOn && !closedOn)
+      return tally(open, ({state}) => [state])
+    },
+  },
+  'gift.reports.byOutcome': {
+    account,
+    async calculate(db) {
+      const gifts = await db.selectFrom('gift').selectAll().where('state', '<>', 'withdrawn').execute()
+      return tally(gifts, ({outcome, receivedOn}) => [outcome ?? '(n/a)', fiscalYear(receivedOn)])
+    },
+  },
+}
