@@ -63,8 +63,7 @@ test('the Today page lists each role assignment and password reset that awaits c
     fromDay: '15/1/2570',
     reason: 'คำสั่งที่ 1/2570',
   })
-  const items: {kind: string; href: string; what: string}[] = (await governor.getJson('/accounts/confirmations')).json()
-    .items
-  t.deepEqual([...new Set(items.map(({kind}) => kind))].sort(), ['grant', 'link'])
+  const items: {href: string; what: string}[] = (await governor.getJson('/accounts/confirmations')).json().items
+  t.deepEqual([...new Set(items.map(({href}) => href.split('/')[2]))].sort(), ['grants', 'links'])
   for (const {href, what} of items) t.true((await findTodayTaskLinkingTo(governor, href)).includes(what), what)
 })

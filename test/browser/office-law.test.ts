@@ -43,7 +43,7 @@ test.serial(
     const governor = await house().holding(cookies.governor)
     await governor.goto('/overview')
     await follow(governor, '90 วันข้างหน้า จะมีเรื่องที่ไม่เป็นไปตามเกณฑ์ 2 รายการ')
-    const row = governor.locator('#breaches tr', {hasText: 'นายทดลอง'})
+    const row = governor.locator('tbody tr', {hasText: 'นายทดลอง'})
     t.regex(await row.innerText(), /2 ก.พ. 2570[\s\S]*ยังไม่มอบหมาย/)
     await follow(governor, 'นายทดลอง')
     await follow(governor, 'มอบหมายผู้รับผิดชอบ')

@@ -263,12 +263,17 @@ test('modules and services do not render a list view with a pager, filters or an
     // An agency's page has several tables, and the ranking of risks is under their heat map.
     'src/modules/audit/follow-up/auditee/notice.routes.ts',
     'src/modules/audit/planning/risk/risk-assessment.routes.ts',
+    // These pages show the results of a rule change or of a past date below other content.
+    'src/modules/compliance/change/change.routes.ts',
+    'src/modules/compliance/look-back/look-back.routes.ts',
     // The deadlines of dockets are an agenda with a card for each day, and not a table.
     'src/modules/integrity/clock/clock.routes.ts',
     // The previews of two imports page their rows among other content, and the establishment table has subtotals.
     'src/modules/personnel/order/annex/annex.routes.ts',
     'src/modules/personnel/position/establishment.routes.ts',
     'src/modules/personnel/position/position-import.routes.ts',
+    // The requests that wait are ticked, to be signed or printed together.
+    'src/services/approvals/decision.routes.ts',
     // The search URL also returns suggestions, which are not a page.
     'src/services/search/search.routes.ts',
   ])

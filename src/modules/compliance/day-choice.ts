@@ -8,7 +8,8 @@ export type DayRange = {name: string; label: string; usual: Day; first: Day; las
 export const validateDateInRange = (day: Day | null | undefined, {name, first, last}: DayRange) =>
   day && (day < first || day > last) ? [buildFieldError(name, 'compliance.dayOutside', {first, last})] : []
 
-function readDay(typed: string, range: DayRange) {
+/** Reads a typed date. Without one, or if it cannot be read, the day is the usual one. */
+export function readDay(typed: string, range: DayRange) {
   try {
     const day = parseFields({[range.name]: field.date({optional: true})}, {[range.name]: typed})[range.name]
     return {day: day ?? range.usual, problems: validateDateInRange(day, range)}

@@ -2,7 +2,7 @@
 
 import type {Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {createExportJob} from '#services/exports'
+import {createListExportJob} from '#services/exports'
 import {scheduleJob} from '#services/jobs'
 import {allUsersAudience, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import type {Day} from '#thai'
@@ -19,7 +19,7 @@ import {
 import {hasRoleBeyondSingleRecord} from './compliance-roles.ts'
 import {ruleDeadlines} from './deadline/deadline.tasks.ts'
 import {beforeRecordsTasks} from './follow-up/before-records.tasks.ts'
-import {canListExceptions, loadRuleExceptionTasks} from './follow-up/exception-list.ts'
+import {canListExceptions, loadRuleExceptionTasks} from './follow-up/exception.tasks.ts'
 import {followUpMergeListener, resultFollowUpRecordKinds} from './follow-up/index.ts'
 import {forecastJob} from './forecast/forecast.ts'
 import {
@@ -41,7 +41,6 @@ import {resultsPanel} from './panel.ts'
 import {parameterOrder} from './parameter-order.invariants.ts'
 import {records} from './records.ts'
 import {assignedResultTasks, undatedBreachTasks} from './result.tasks.ts'
-import {resultsSheet} from './result-sheet.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
 import {filterVisibleComplianceWarnings, recordWarnings} from './warnings.ts'
 
@@ -112,6 +111,7 @@ export const compliance: Module = {
   name: 'compliance',
   api: {area: 'compliance', operations: async () => (await import('./api.ts')).operations},
   pages: {under: ['compliance'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   abilities,
   // Officials without a role get no menu entry, because their own results appear in their personnel file.
   nav: [
@@ -143,7 +143,7 @@ export const compliance: Module = {
     [pastDateCheckJobName]: runPastDateCheckJob,
     [forecastJob]: runForecastJob,
     [ruleChangeImpactJobName]: runRuleChangeImpactJob,
-    [exportResultsJob]: createExportJob(resultsSheet),
+    [exportResultsJob]: createListExportJob(async () => (await import('./result.list.ts')).resultList),
   },
   documents: {
     'rule-change': {approval: async () => (await import('./change/change.paper.ts')).ruleChangeApproval},

@@ -3,7 +3,7 @@ import {callout, pageHead, withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
 import {actionableOutcomes, noUnitFilterValue, outcomesByUrgency, type ResultCount} from './result.ts'
-import {describeUnnamedUnit} from './result-list.page.ts'
+import {describeUnnamedUnit} from './result-list.filters.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {getRuleIssuingAuthority, outcomeFilterParams} from './result-list.ts'
 import {

@@ -8,6 +8,7 @@ import {
   forceIndexHint,
   preventIndexUse,
   type Reader,
+  readInBatches,
   runQueryWithCache,
   type SqlCondition,
   sqlFalse,
@@ -52,6 +53,15 @@ export type ResultCursor = Pick<RuleResultTable, 'urgency' | 'since' | 'id'>
 
 export type ResultRow = RuleResultTable & {unitName: string | null}
 
+/** The columns by which results are usually counted. The index `rule_result_by_urgency` holds them all. */
+export type ResultSummary = Pick<
+  RuleResultTable,
+  'id' | 'subject' | 'ruleId' | 'unitId' | 'outcome' | 'missed' | 'since'
+>
+
+const summarySelection = sql`rule_result.id, rule_result.subject, rule_result.rule_id, rule_result.unit_id,
+  rule_result.outcome, rule_result.missed, rule_result.since`
+
 const selectResultsWithUnit = (db: Reader) =>
   db
     .selectFrom('ruleResult')
@@ -63,21 +73,40 @@ const selectResultsWithUnit = (db: Reader) =>
  * Queries results with an index hint, unless their IDs are already known. Without statistics, the query planner would
  * start from every record that the user may read.
  */
-function queryResultsByIndex(
+function queryResultsByIndex<Row = ResultRow>(
   db: Reader,
   index: string,
   visible: Expression<SqlBool>,
   where: readonly Expression<SqlBool>[],
   order: Expression<unknown>,
   limit: number,
-): Promise<ResultRow[]> {
+  selection?: Expression<unknown>,
+): Promise<Row[]> {
   const byId = visible instanceof ResultIdsCondition
   const conditions = [...(byId ? where.map(preventIndexUse) : where), visible]
-  const query = sql<ResultRow>`select rule_result.*, unit.name as unit_name
-    from rule_result${sql.raw(byId ? '' : forceIndexHint(db, index))} left join unit on unit.id = rule_result.unit_id
+  const query = sql<Row>`select ${selection ?? sql`rule_result.*, unit.name as unit_name`}
+    from rule_result${sql.raw(byId ? '' : forceIndexHint(db, index))}
+    ${sql.raw(selection ? '' : 'left join unit on unit.id = rule_result.unit_id')}
     where ${sql.join(conditions, sql` and `)} order by ${order} limit ${sql.lit(limit)}`
   return runQueryWithCache(db, {compile: () => query.compile(db)})
 }
+
+const queryByUrgency = <Row>(
+  db: Reader,
+  visible: Expression<SqlBool>,
+  filter: ResultListQuery,
+  {from, limit}: {from: ResultCursor | null; limit: number},
+  selection?: Expression<unknown>,
+) =>
+  queryResultsByIndex<Row>(
+    db,
+    filter.text ? 'rule_result_counted' : 'rule_result_by_urgency',
+    visible,
+    [...buildFilterConditions(filter, filter.text ? 'outcome' : 'urgency'), ...(from ? [afterCursor(from)] : [])],
+    sql`${sql.ref('ruleResult.urgency')}, ${sql.ref('ruleResult.since')} desc, ${sql.ref('ruleResult.id')}`,
+    limit,
+    selection,
+  )
 
 /**
  * Lists compliance results, most urgent first and then newest first. `visible` is the SQL condition for the results
@@ -87,16 +116,16 @@ export const listResults = (
   db: Reader,
   visible: Expression<SqlBool>,
   filter: ResultListQuery,
-  {from, limit}: {from: ResultCursor | null; limit: number},
-): Promise<ResultRow[]> =>
-  queryResultsByIndex(
-    db,
-    filter.text ? 'rule_result_counted' : 'rule_result_by_urgency',
-    visible,
-    [...buildFilterConditions(filter, filter.text ? 'outcome' : 'urgency'), ...(from ? [afterCursor(from)] : [])],
-    sql`${sql.ref('ruleResult.urgency')}, ${sql.ref('ruleResult.since')} desc, ${sql.ref('ruleResult.id')}`,
-    limit,
-  )
+  page: {from: ResultCursor | null; limit: number},
+) => queryByUrgency<ResultRow>(db, visible, filter, page)
+
+/** Like `listResults`, for all results of the filter and with only a few columns. */
+export const listResultSummaries = (db: Reader, visible: Expression<SqlBool>, filter: ResultListQuery) =>
+  queryByUrgency<ResultSummary>(db, visible, filter, {from: null, limit: Number.MAX_SAFE_INTEGER}, summarySelection)
+
+/** Reads results without a permission check, in no particular order. */
+export const listResultsByIds = (db: Reader, ids: readonly string[]): Promise<ResultRow[]> =>
+  readInBatches(new Set(ids), (some) => selectResultsWithUnit(db).where('ruleResult.id', 'in', some))
 
 /**
  * Lists the compliance results whose outcome will change by `until` if nobody acts. Either a duty reaches its deadline,

@@ -107,7 +107,7 @@ export function resultRecordHref(
  * Returns the sentence that explains a result. Until the first check after an upgrade, a stored result may lack facts
  * that the sentence needs, and a "check pending" message is returned instead.
  */
-function describeResult(rule: Rule, row: ResultRow, {lang, t}: ResultViewContext): string {
+export function describeResult(rule: Rule, row: ResultRow, {lang, t}: ResultViewContext): string {
   const evaluation = rebuildEvaluationFromResult(row)
   const version = rule.versions.find(({from}) => from === evaluation.version)
   const leaves = version ? [version.applies ?? [], version.requires].flat().flatMap(listRuleComparisons) : []
@@ -123,6 +123,10 @@ export function describeRemedy(reading: ResultViewContext, rule: Rule, row: Resu
   const lacksAnswer = missing && missing.facts.length > 0 && !missing.recordsBeginOn
   return lacksAnswer ? reading.t('compliance.result.recordMissing') : rule.remedy[reading.lang]
 }
+
+/** Returns the caution beside a result whose rule is unconfirmed, or which breaks no law. */
+export const describeResultDoubt = (rule: Rule, {missed}: Pick<ResultRow, 'missed'>, t: Translate): string | null =>
+  formatUnconfirmedRuleWarning(rule, t) ?? (missed ? t('compliance.missed.why') : null)
 
 /** One result as lists show it. */
 export function buildResultItem(reading: ResultViewContext, row: ResultRow) {
@@ -148,7 +152,7 @@ export function buildResultItem(reading: ResultViewContext, row: ResultRow) {
     },
     unit: row.unitId && row.unitName ? {id: row.unitId, name: row.unitName} : null,
     sentence: sees ? describeResult(rule, row, reading) : null,
-    doubt: formatUnconfirmedRuleWarning(rule, t) ?? (row.missed ? t('compliance.missed.why') : null),
+    doubt: describeResultDoubt(rule, row, t),
     since: row.since,
     dueOn: sees ? findDeadlineQuotedInMessage(rule, rebuildEvaluationFromResult(row)) : null,
     nextOn: sees ? row.nextOn : null,
@@ -164,11 +168,8 @@ export function groupBreachesByRecord<Item extends ReturnType<typeof buildResult
   const keyOf = ({id, outcome, record}: Item) =>
     outcome === 'breached' ? record.id + (recurring.has(record.id) ? record.subject : record.label) : id
   return [...Map.groupBy(items, keyOf).values()].map((group) => {
-    // If a record breaches the same rule several times, those breaches are listed together. All but the first show only
-    // their deadline.
-    const [first, ...others] = [...Map.groupBy(group, ({rule, missed}) => `${rule.id} ${missed}`).values()].flatMap(
-      (alike) => alike.map((item, index) => ({...item, repeatsRule: index > 0 && item.dueOn !== null})),
-    )
+    // If a record breaches the same rule several times, those breaches are listed together.
+    const [first, ...others] = [...Map.groupBy(group, ({rule, missed}) => `${rule.id} ${missed}`).values()].flat()
     return {...(first as Item), others}
   })
 }

@@ -3,28 +3,16 @@ import {z} from 'zod'
 import {translator} from '#core'
 import {type Rule, ruleAuthorities, ruleOutcomes, ruleSeverities} from '#core/rules'
 import {loadUnitChoices} from '#modules/personnel'
-import {type ApiRequest, apiPageSize, input, listOperation, output, readOperation} from '#services/api'
+import {type ApiRequest, input, listOperation, openDeclaredList, output, readOperation} from '#services/api'
 import {compliancePaths} from './addresses.ts'
-import {
-  breachCoveredByExceptionCondition,
-  type FollowUpStatusLookup,
-  loadFollowUpStatusLookup,
-} from './follow-up/follow-up.store.ts'
+import {loadFollowUpStatusLookup} from './follow-up/follow-up.store.ts'
+import {resultList} from './result.list.ts'
 import {maxPastResults, requireVisibleResult} from './result.read.ts'
 import {noUnitFilterValue} from './result.ts'
-import {listResultFilterOptions} from './result-list.page.ts'
-import {buildResultListSource} from './result-list.source.ts'
-import {countResults, listResultHistory, listResults, type ResultRow} from './result-list.store.ts'
-import {
-  encodeResultCursor,
-  followUpProgressFilterValues,
-  isCountLimited,
-  maxCountedResults,
-  parseResultCursor,
-  parseResultFilter,
-  practiceDepartureFilterValues,
-  toResultListQuery,
-} from './result-list.ts'
+import {isWholeResult, type ListedResult} from './result-list.columns.ts'
+import {listResultFilterOptions} from './result-list.filters.ts'
+import {listResultHistory, type ResultRow} from './result-list.store.ts'
+import {followUpProgressFilterValues, parseResultCursor, practiceDepartureFilterValues} from './result-list.ts'
 import {
   buildResultItem,
   buildResultViewContext,
@@ -33,7 +21,6 @@ import {
   toOutcomeView,
 } from './result-view.ts'
 import {openToTokensCondition} from './statement/secrecy.store.ts'
-import {buildVisibleCurrentResultsCondition, narrowVisibleResults} from './visible-results.store.ts'
 
 const {text, date, href, id} = output
 
@@ -82,13 +69,16 @@ const resultFields = {
 
 const item = z.object(resultFields).meta({id: 'ResultItem'})
 
-function presentResult(reading: ResultViewContext, row: ResultRow, marks: FollowUpStatusLookup): z.output<typeof item> {
+function presentResult(
+  reading: ResultViewContext,
+  row: ResultRow,
+  {assignee = null, exceptedUntil = null}: Pick<ListedResult, 'assignee' | 'exceptedUntil'>,
+): z.output<typeof item> {
   const {id, href, outcome, missed, outcomeName, since, severity, rule, record, unit, ...more} = buildResultItem(
     reading,
     row,
   )
   const {heading, sentence, doubt, isPast, isLate, occurrence, dueOn, nextOn} = more
-  const {assignee, exceptedUntil} = marks(row)
   return {
     ...{id, href, outcome, missed, outcomeName, since, severity, rule, record, unit},
     ...{heading, sentence, doubt, assignee, exceptedUntil, isPast, isLate, occurrence, dueOn, nextOn},
@@ -121,35 +111,15 @@ const query = {
 const listEnglishOptions = ({deps, ability}: ApiRequest) =>
   listResultFilterOptions(buildResultViewContext(deps, ability, 'en'))
 
-async function openResultList({deps, ability, lang, today, query: sent}: ApiRequest<typeof query>) {
-  const {db} = deps
+async function openResultList(request: ApiRequest<typeof query>) {
+  const {deps, ability, lang} = request
   const reading = buildResultViewContext(deps, ability, lang)
-  const filter = parseResultFilter(sent, reading.catalogue)
-  const params = toResultListQuery(filter, deps)
-  const from = parseResultCursor(sent)
-  const readable = await buildVisibleCurrentResultsCondition(db, deps, ability)
-  const open = narrowVisibleResults(readable, openToTokensCondition(db, deps))
-  const visible = filter.excepted ? breachCoveredByExceptionCondition(open, today) : open
-
-  async function countAllPages(): Promise<number | null> {
-    const limit = isCountLimited(filter) ? maxCountedResults + 1 : Number.MAX_SAFE_INTEGER
-    const count = await countResults(db, visible, params, limit)
-    return count < limit ? count : null
-  }
-
+  const list = await openDeclaredList(resultList, request)
   return {
-    source: buildResultListSource(db, reading, visible, params),
-    async readPage() {
-      const found = await listResults(db, visible, params, {from, limit: apiPageSize + 1})
-      const rows = found.slice(0, apiPageSize)
-      const last = found.length > apiPageSize && rows.at(-1)
-      // Only the first page counts, because counting reads every result.
-      const total = from ? null : last ? await countAllPages() : rows.length
-      return {rows, total, next: last ? {after: encodeResultCursor(last)} : null}
-    },
-    async present(rows: readonly ResultRow[]) {
-      const marks = await loadFollowUpStatusLookup(db, rows, today)
-      return {items: rows.map((row) => presentResult(reading, row, marks))}
+    ...list,
+    async present(rows: readonly ListedResult[]) {
+      const whole = ((await list.source.withDetails?.(rows, [])) ?? []).filter(isWholeResult)
+      return {items: whole.map((row) => presentResult(reading, row, row))}
     },
   }
 }
@@ -198,7 +168,7 @@ export const resultOperations = [
       const reading = buildResultViewContext(deps, ability, lang)
       const history = await listResultHistory(db, row, maxPastResults)
       return {
-        ...presentResult(reading, row, await loadFollowUpStatusLookup(db, [row], today)),
+        ...presentResult(reading, row, (await loadFollowUpStatusLookup(db, [row], today))(row)),
         remedy: describeRemedy(reading, reading.catalogue.rules.get(row.ruleId) as Rule, row),
         history: history.map((each) => ({...toOutcomeView(each), since: each.since, endedOn: each.endedOn})),
       }

@@ -1,7 +1,6 @@
 import type {Deps} from '#core'
 import {runRuleCases} from '#core/rules/engine'
 import {orNotFound} from '#lib'
-import {listRoutes} from '#services/lists'
 import {type Ctx, getPageViewerContext, type Routes, show} from '#web'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {buildLibraryReviewSection, buildRuleChangesSection} from './change/review.ts'
@@ -17,11 +16,7 @@ import {subtractRepeatedRounds} from './urgent-counts.store.ts'
  * counts cover only records that the user may see.
  */
 export function ruleRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: '/compliance/rules',
-    view: 'compliance/rule/index',
-    page: (ctx) => loadRules(ctx, deps),
-  })
+  router.get('/compliance/rules', async (ctx) => show(ctx, deps, 'compliance/rule/index', await loadRules(ctx, deps)))
   router.get('/compliance/rules/:authority/:rule', (ctx) => showRule(ctx, deps))
 }
 

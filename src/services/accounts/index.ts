@@ -133,6 +133,7 @@ export const accounts: Module = {
     demoRoutes(router, deps)
   },
   pages: {under: ['account', 'accounts'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => (await import('./lists.ts')).lists,
   abilities,
   invariants: [grantHeldOnce],
   nav: [

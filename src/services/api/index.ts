@@ -34,6 +34,7 @@ export const api: Module = {
     })
   },
   pages: {under: ['account', 'api'], read: async () => (await import('./token.routes.ts')).tokenRoutes},
+  lists: async () => (await import('./token.list.ts')).lists,
   records: apiTokens.record,
   listeners: [
     {hears: ['Account'], listen: revokeTokensOnAccessChange},

@@ -50,6 +50,8 @@ export const approvalOutcomeBadgeTones: Record<StepOutcome, Tone> = {
   return: 'attention',
 }
 
+export const decisionStates = Object.keys(stateTones)
+
 export const decisionStateBadge = (state: DecisionTable['state'], t: Translate) => ({
   tone: stateTones[state],
   label: t(`decision.state.${state}`),

@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import {type Deps, transact} from '#core'
 import {idPattern, type Message, notFound, pluckIds, Refusal} from '#lib'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {addSignatureForm} from '#services/signatures'
 import {
   type Ctx,
@@ -11,6 +11,7 @@ import {
   getCallerWithSubmissionId,
   parseFields,
   type Routes,
+  show,
   translatorFor,
 } from '#web'
 import {optionalChoice, optionalText} from '#web/fields'
@@ -20,13 +21,14 @@ import {signatureFields} from './decision.fields.ts'
 import {filterReadDecisionIds, findVisibleDecision, listDecisionSteps} from './decision.store.ts'
 import {currentStep, decisionsPath, listStepOutcomes, loadApprovalKinds} from './decision.ts'
 import {batchSigningRoutes} from './folder.routes.ts'
-import {type InboxListName, type InboxRow, inboxListNames, inboxListPath, inboxPage} from './inbox.page.ts'
-import {countWaitingRequests, listOfficeRequests, listRequestsSignedBy, listWaitingRequests} from './inbox.store.ts'
+import {inboxListPath, inboxPage} from './inbox.page.ts'
+import {countWaitingRequests, listWaitingRequests} from './inbox.store.ts'
 import {loadMemorandumEditor} from './memorandum-number.ts'
 import {paperSignatureRoutes} from './on-paper.routes.ts'
 import {outForSignaturePage} from './out-for-signature.ts'
 import {showRequestPrint} from './print.routes.ts'
 import {correctSubmissionDate} from './proposal-day.actions.ts'
+import {lists} from './request.list.ts'
 import {
   approvalRequestPage,
   approvalRequestViewPath,
@@ -100,12 +102,13 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
 const listQuery = {after: field.hidden(optionalText(40)), show: field.hidden(optionalChoice(['all']))}
 
 function inboxRoutes(router: Routes, deps: Deps): void {
-  for (const name of inboxListNames)
-    listRoutes(router, deps, {
-      path: inboxListPath(name),
-      view: name === 'paper' ? 'approvals/paper/out' : 'approvals/paper/index',
-      page: (ctx) => loadList(ctx, deps, name),
-    })
+  router.get(decisionsPath, async (ctx) => show(ctx, deps, 'approvals/paper/index', await loadInbox(ctx, deps)))
+  router.get(inboxListPath('paper'), async (ctx) => {
+    const {caller, lang} = ctx.state
+    const {after} = parseFields(listQuery, ctx.query)
+    show(ctx, deps, 'approvals/paper/out', await outForSignaturePage(deps, caller, lang, after))
+  })
+  for (const list of lists) serveList(router, deps, list)
   formGroup(router, deps, {messages: 'decision', back: () => decisionsPath})('signMany', {
     postTo: `${decisionsPath}/signatures`,
     fields: {ids: field.hidden(z.union([z.string(), z.array(z.string())]).optional())},
@@ -114,29 +117,13 @@ function inboxRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function loadList(ctx: Ctx, deps: Deps, name: InboxListName) {
+async function loadInbox(ctx: Ctx, {db, modules}: Deps) {
   const {caller} = ctx.state
-  const accountId = caller.actor.accountId ?? ''
   const {after} = parseFields(listQuery, ctx.query)
-  if (name === 'paper') return outForSignaturePage(deps, caller, ctx.state.lang, after)
-  const rows: InboxRow[] = await loadListRows(deps, ctx, name, accountId, after)
-  const read = await filterReadDecisionIds(deps.db, accountId, pluckIds(rows))
-  const counted = name === 'waiting' ? Number((await countWaitingRequests(deps.db, caller.ability)).count) : null
-  const kinds = await loadApprovalKinds(deps.modules)
-  return inboxPage({name, rows, read, kinds, after, counted}, caller, translatorFor(ctx))
-}
-
-function loadListRows(
-  {db}: Deps,
-  ctx: Ctx,
-  name: InboxListName,
-  accountId: string,
-  after: string | null,
-): Promise<InboxRow[]> {
-  const {ability} = ctx.state.caller
-  if (name === 'proposed') return listOfficeRequests(db, ability, after)
-  if (name === 'signed') return listRequestsSignedBy(db, {accountId, ability}, after)
-  return listWaitingRequests(db, ability, after)
+  const rows = await listWaitingRequests(db, caller.ability, after)
+  const read = await filterReadDecisionIds(db, caller.actor.accountId ?? '', pluckIds(rows))
+  const total = Number((await countWaitingRequests(db, caller.ability)).count)
+  return inboxPage({rows, read, kinds: await loadApprovalKinds(modules), after, total}, caller, translatorFor(ctx))
 }
 
 /**

@@ -102,7 +102,7 @@ export async function countWaitingRequests(db: Reader, ability: Ability) {
 type InboxUser = {accountId: string; ability: Ability}
 
 /** The requests of the reader's office, latest first, with their current step. */
-export const listOfficeRequests = (db: Reader, ability: Ability, after: string | null) =>
+export const listOfficeRequests = (db: Reader, ability: Ability, after: string | null, limit: number) =>
   db
     .selectFrom('decision')
     .leftJoin('decisionStep as step', (join) =>
@@ -113,11 +113,16 @@ export const listOfficeRequests = (db: Reader, ability: Ability, after: string |
     .where(preventIndexUse(ownRequestsCondition(db, ability)))
     .$if(after !== null, (query) => query.where('decision.id', '<', after ?? ''))
     .orderBy('decision.id', 'desc')
-    .limit(sql.lit(inboxPageSize + 1))
+    .limit(sql.lit(limit + 1))
     .execute()
 
 /** Lists one page of the approval steps that this user has signed, each with its request, newest first. */
-export const listRequestsSignedBy = (db: Reader, {accountId, ability}: InboxUser, after: string | null) =>
+export const listRequestsSignedBy = (
+  db: Reader,
+  {accountId, ability}: InboxUser,
+  after: string | null,
+  limit: number,
+) =>
   db
     .selectFrom('decisionStep as step')
     .innerJoin('decision', 'decision.id', 'step.decisionId')
@@ -132,7 +137,7 @@ export const listRequestsSignedBy = (db: Reader, {accountId, ability}: InboxUser
     )
     .$if(after !== null, (query) => query.where('step.signatureId', '<', after ?? ''))
     .orderBy('step.signatureId', 'desc')
-    .limit(sql.lit(inboxPageSize + 1))
+    .limit(sql.lit(limit + 1))
     .execute()
 
 /**

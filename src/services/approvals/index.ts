@@ -124,6 +124,7 @@ export {
 export const approvals: Module = {
   name: 'decision',
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
+  lists: async () => (await import('./request.list.ts')).lists,
   abilities,
   records: approvalRecordKinds,
   documents: {

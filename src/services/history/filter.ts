@@ -12,12 +12,11 @@ export type TrailFilter = {
   type: string | null
   account: string | null
   who: string | null
-  from: Day | null
-  to: Day | null
+  fromDay: Day | null
+  toDay: Day | null
 }
 
-const names = ['subject', 'id', 'type', 'account', 'who', 'from', 'to'] as const
-export type TrailFilterName = (typeof names)[number]
+const names = ['subject', 'id', 'type', 'account', 'who', 'fromDay', 'toDay'] as const
 
 const schema = z.object({
   subject: optionalText(255),
@@ -25,44 +24,39 @@ const schema = z.object({
   type: optionalText(255),
   account: optionalText(26),
   who: optionalText(200),
-  from: optionalThaiDate(),
-  to: optionalThaiDate(),
+  fromDay: optionalThaiDate(),
+  toDay: optionalThaiDate(),
 })
 
 /** Reads the filter from a query string. Parts that cannot be read are left out and reported. */
 export function parseTrailFilter(query: Record<string, unknown>): {
   filter: TrailFilter
   problems: Problem[]
-  mistyped: Record<string, string>
 } {
   const input = Object.fromEntries(names.map((name) => [name, typeof query[name] === 'string' ? query[name] : '']))
   const parsed = schema.safeParse(input)
-  if (parsed.success) return {filter: parsed.data, problems: [], mistyped: {}}
+  if (parsed.success) return {filter: parsed.data, problems: []}
   const problems = zodErrorToFieldErrors(parsed.error)
-  const mistyped = Object.fromEntries(problems.map(({field}) => [field, String(input[field])]))
   for (const {field} of problems) input[field] = ''
   const filter = schema.safeParse(input)
-  return {filter: filter.data ?? schema.parse({}), problems, mistyped}
+  return {filter: filter.data ?? schema.parse({}), problems}
 }
 
-/** Converts the filter to query parameters, omitting empty values and the names in `without`. */
-export const trailFilterParameters = (
-  filter: TrailFilter,
-  ...without: TrailFilterName[]
-): [TrailFilterName, string][] =>
-  names.flatMap((name): [TrailFilterName, string][] => {
+/** Converts the filter to query parameters, omitting empty values. */
+export const trailFilterParameters = (filter: TrailFilter): [string, string][] =>
+  names.flatMap((name): [string, string][] => {
     const value = filter[name]
-    return value === null || without.includes(name) ? [] : [[name, value]]
+    return value === null ? [] : [[name, value]]
   })
 
 export const trailPath = (fields: [string, string][]): string => withQuery('/trail', fields)
 
-export const toEventFilter = ({type, account, who, from, to}: TrailFilter): EventFilter => ({
+export const toEventFilter = ({type, account, who, fromDay, toDay}: TrailFilter): EventFilter => ({
   type: type ?? undefined,
   accountId: account ?? undefined,
   actorName: who ?? undefined,
-  from: from ? bangkokInstant(from) : undefined,
-  until: to ? bangkokInstant(addDays(to, 1)) : undefined,
+  from: fromDay ? bangkokInstant(fromDay) : undefined,
+  until: toDay ? bangkokInstant(addDays(toDay, 1)) : undefined,
 })
 
 export const parseBeforeCursor = (input: unknown): string | null =>

@@ -31,6 +31,7 @@ export {findReadableEventSubjects, listReadableEvents} from './trail-list.store.
 export const history: Module = {
   name: 'trail',
   pages: {under: ['trail'], read: async () => (await import('./trail.routes.ts')).trailRoutes},
+  lists: async () => [(await import('./trail.list.ts')).trailList],
   abilities({actor: {accountId}, allow}) {
     if (accountId) allow('read', 'Reading', {accountId})
   },

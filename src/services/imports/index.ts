@@ -44,6 +44,10 @@ export const imports: Module = {
       }
     },
   },
+  lists: async () => [
+    (await import('./answer/answer.list.ts')).importAnswerList,
+    (await import('./upload/upload.list.ts')).uploadList,
+  ],
   records: {...uploadedTables.record, ...savedImportAnswers.record},
 }
 

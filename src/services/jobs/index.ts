@@ -32,6 +32,7 @@ const deleteOldJobs: JobRunner = async (deps) => {
 export const jobs: Module = {
   name: 'jobs',
   pages: {under: ['jobs'], read: async () => (await import('./job.routes.ts')).jobRoutes},
+  lists: async () => [(await import('./job.list.ts')).jobList],
   abilities({actor, allow}) {
     if (actor.accountId) allow('read', 'Job', {accountId: actor.accountId})
     if (hasRole(actor, 'administrator')) allow('oversee', 'Job')

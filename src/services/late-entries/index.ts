@@ -9,6 +9,7 @@ export {logBackdatedActionForAuditors} from './late-entry.actions.ts'
 export const lateEntries: Module = {
   name: 'late-entries',
   pages: {under: ['recorded-later'], read: async () => (await import('./late-entries.routes.ts')).lateEntryRoutes},
+  lists: async () => (await import('./late-entry.list.ts')).lists,
   onPastDays: recordBackdatedEntries,
   nav: [
     {

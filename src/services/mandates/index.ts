@@ -58,6 +58,10 @@ export const mandates: Module = {
       }
     },
   },
+  lists: async () => [
+    (await import('./mandate.list.ts')).mandateList,
+    (await import('./role-order.list.ts')).roleOrderList,
+  ],
   abilities,
   invariants: [mandateConsistency],
   listeners: [{hears: ['Account'], listen: endOrderMandatesOfRelinkedAccounts}],

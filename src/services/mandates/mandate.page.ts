@@ -1,9 +1,9 @@
-import {type Action, type Caller, can, canSome, type Translate} from '#core'
+import {type Action, type Caller, can, type Translate} from '#core'
 import {parseMandateAgencies, parseMandateDocumentTypes} from '#services/accounts'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {buildSignatureBlockLines, type SignatureBlockUnitNames} from '#services/signatures'
 import {formatBaht, formatDay, type Lang} from '#thai'
-import {callout, confirmButton, fact, pageHead} from '#web'
+import {callout, confirmButton, fact} from '#web'
 import type {MandateRow} from './mandate.store.ts'
 import {mandateEndDate, mandatePath, mandateState, mandatesPath} from './mandate.ts'
 
@@ -16,36 +16,17 @@ export type MandatePageContext = {
   t: Translate
 }
 
-const tones = {waiting: 'attention', coming: 'info', 'in-force': 'good', over: 'neutral', ended: 'neutral'} as const
+export const mandateStateTones = {
+  waiting: 'attention',
+  coming: 'info',
+  'in-force': 'good',
+  over: 'neutral',
+  ended: 'neutral',
+} as const
 
 const buildStatusBadge = (row: MandateRow, {today, t}: MandatePageContext) => {
   const state = mandateState(row, today)
-  return {tone: tones[state], label: t(`mandate.state.${state}`)}
-}
-
-export function mandatesPage(rows: MandateRow[], context: MandatePageContext) {
-  const {caller, t} = context
-  const mayRecord = canSome(caller.ability, 'record', 'Mandate')
-  return {
-    ...pageHead(t('mandate.title')),
-    lead: t('mandate.lead'),
-    add: mayRecord ? `${mandatesPath}/new` : null,
-    items: rows.map((row) => ({
-      id: row.id,
-      href: mandatePath(row.id),
-      name: row.accountOwner,
-      position: row.position,
-      kind: t(`decision.capacity.${row.kind}`),
-      office: t(`decision.office.${row.office}`),
-      order: row.orderNumber,
-      fromDay: row.fromDay,
-      toDay: mandateEndDate(row),
-      badge: buildStatusBadge(row, context),
-    })),
-    next: null,
-    total: rows.length,
-    empty: {why: t('mandate.none'), todo: t(mayRecord ? 'mandate.noneTodo' : 'mandate.noneAsk'), action: null},
-  }
+  return {tone: mandateStateTones[state], label: t(`mandate.state.${state}`)}
 }
 
 type MandatePageData = {

@@ -1,9 +1,9 @@
 import {can, canSome, type Deps} from '#core'
-import {forbidden, notFound, orNotFound} from '#lib'
+import {forbidden, orNotFound} from '#lib'
 import {buildStalledRequestsCallout, checkSignaturesAfterEndDate} from '#services/accounts'
 import {listFileViews, storeFile} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {buildEnteredNumberWarnings, orderRegisterCode} from '#services/registers'
 import {loadOfficeNames} from '#services/signatures'
 import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor} from '#web'
@@ -12,24 +12,20 @@ import {loadDelegableMatters} from './delegable.ts'
 import {canRecordMandate, confirmMandate, endMandate, recordMandate} from './mandate.actions.ts'
 import {mandateFields, mandateScanField, mandateScanKinds} from './mandate.fields.ts'
 import {mandateConsistency} from './mandate.invariants.ts'
-import {type MandatePageContext, mandatePage, mandatesPage} from './mandate.page.ts'
+import {mandateList} from './mandate.list.ts'
+import {type MandatePageContext, mandatePage} from './mandate.page.ts'
 import {
   findAccountByText,
   listLikelyMandateHolders,
   listMandateUnitOptions,
   type MandateRow,
   visibleMandate,
-  visibleMandates,
 } from './mandate.store.ts'
 import {mandatePath, mandatesPath} from './mandate.ts'
 import {listStalledMandates} from './stalled-mandates.ts'
 
 export function mandateRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: mandatesPath,
-    view: 'approvals/mandate/index',
-    page: (ctx) => loadMandates(ctx, deps),
-  })
+  serveList(router, deps, mandateList)
   formGroup(router, deps, {
     messages: 'mandate',
     above: (_, t) => [{label: t('mandate.title'), href: mandatesPath}],
@@ -117,12 +113,6 @@ async function loadPageContext(ctx: Ctx, deps: Deps): Promise<MandatePageContext
   // Passing the earliest possible date also returns units that have since closed. An older order may still name them.
   const units = new Map((await listMandateUnitOptions(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
   return {caller, lang, today, units, kinds: await loadDelegableMatters(deps.modules), t: translatorFor(ctx)}
-}
-
-async function loadMandates(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'Mandate')) throw notFound()
-  return mandatesPage(await visibleMandates(deps.db, ability), await loadPageContext(ctx, deps))
 }
 
 async function loadMandate(ctx: Ctx, deps: Deps): Promise<MandateRow> {

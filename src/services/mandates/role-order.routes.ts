@@ -1,17 +1,12 @@
 // Confirms role assignments from a signed paper order, for signers who do not sign in to Mukda.
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField} from '#lib'
-import {
-  buildGrantRows,
-  confirmGrant,
-  listDuplicateHolderWarnings,
-  listRoleGrantsToConfirm,
-  selectGrantsConfirmedByOrder,
-} from '#services/accounts'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {buildGrantRows, confirmGrant, listDuplicateHolderWarnings, listRoleGrantsToConfirm} from '#services/accounts'
+import {serveList} from '#services/lists'
 import {commonPaperRecordFields, createSignerWidgets, recordSignature, requiredScansField} from '#services/signatures'
 import {field, formGroup, type Routes} from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
+import {roleOrderList} from './role-order.list.ts'
 import {roleOrderOnPaperKey, roleOrdersPath} from './role-order.ts'
 
 const fields = {
@@ -60,33 +55,5 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
       await recordSignature(tx, deps, roleOrderOnPaperKey, grants, input)
     },
   })
-  const list = defineSimpleListPage(deps, {
-    path: roleOrdersPath,
-    messages: 'identity.order',
-    lead: 'identity.order.lead',
-    allows: (ability) => canSome(ability, 'follow', 'RoleGrant'),
-    async items({ability, lang, t}, {offset, limit}) {
-      const grants = await selectGrantsConfirmedByOrder(db, ability).limit(limit).offset(offset).execute()
-      return (await buildGrantRows(deps, ability, grants, lang)).map((row, at) => ({
-        ...row,
-        name: t('identity.grant.sentence', {role: row.role, name: row.account ?? ''}),
-        under: row.where,
-        order: grants[at],
-      }))
-    },
-    columns: [
-      {label: 'identity.order.field.paperNumber', of: (it) => it.order?.paperNumber ?? null},
-      {label: 'paperRecord.field.doneOn', of: (it) => it.order?.doneOn ?? null, isDay: true, as: 'nowrap'},
-      {label: 'paperRecord.field.signer', of: (it) => it.order?.signer ?? null},
-      {label: 'paperRecord.column.recordedBy', of: (it) => it.confirmedBy},
-    ],
-    perPage: 50,
-    add: {
-      path: `${roleOrdersPath}/new`,
-      label: 'identity.order.form.confirm.title',
-      allows: (ability) => canSome(ability, 'record', 'RoleGrant'),
-    },
-    exportEvent: {type: 'identity.role-grant.exported', subject: 'RoleGrant'},
-  })
-  listRoutes(router, deps, list)
+  serveList(router, deps, roleOrderList)
 }

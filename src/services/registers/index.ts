@@ -40,6 +40,10 @@ export const registers: Module = {
   abilities,
   invariants: [registerEntryDates],
   pages: {under: ['registers'], read: async () => (await import('./register.routes.ts')).registerRoutes},
+  lists: async () => [
+    (await import('./register.list.ts')).registerList,
+    (await import('./number.list.ts')).registerNumberList,
+  ],
   search: {hears: ['Register'], sources: async () => (await import('./search.store.ts')).registerSearchSources},
   records: {
     Register: {

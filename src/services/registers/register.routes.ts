@@ -1,11 +1,9 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
-import {forbidden, orNotFound, pluckIds} from '#lib'
-import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, translatorFor} from '#web'
-import {choiceFilter, readFilters} from '#web/fields'
+import {forbidden, orNotFound} from '#lib'
+import {serveList} from '#services/lists'
+import {type Ctx, correctionReason, field, formGroup, idParam, type Routes} from '#web'
 import {correctRegisterEntry, renameRegisterKind, requireManualRegisterEntry} from './correction.actions.ts'
-import {loadNumberedDocumentPaths} from './holders.ts'
+import {registerNumberList} from './number.list.ts'
 import {
   addRegisterKind,
   canEditRegister,
@@ -15,20 +13,11 @@ import {
   reserveNumbers,
   setLastNumberIssuedBeforeMukda,
 } from './register.actions.ts'
-import {registerNumberStates, registerPage, registersPage, registerTitle} from './register.page.ts'
-import {
-  countRegisterNumbers,
-  findEditableRegisterProvince,
-  hasRegisterEntries,
-  listRegisterNumbers,
-  type RegisterRow,
-  visibleRegister,
-  visibleRegisters,
-} from './register.store.ts'
-import {defaultRegisterKinds, registerPath, registersPath, registerYear} from './register.ts'
+import {registerList} from './register.list.ts'
+import {findEditableRegisterProvince, hasRegisterEntries, type RegisterRow, visibleRegister} from './register.store.ts'
+import {registerPath, registersPath, registerTitle, registerYear} from './register.ts'
 
 const registerRoutePath = `${registersPath}/:id`
-const pageSize = 50
 const maxNumber = 999_999
 
 const kindFields = {
@@ -39,7 +28,7 @@ const kindFields = {
 const listCrumb = (t: Translate) => ({label: t('register.title'), href: registersPath})
 
 export function registerRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: registersPath, view: 'registers/index', page: (ctx) => loadRegisters(ctx, deps)})
+  serveList(router, deps, registerList)
   const form = formGroup(router, deps, {
     messages: 'register',
     keyOf: (name) => `register.${name}`,
@@ -63,7 +52,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
     flash: 'register.said.kindAdded',
     created: true,
   })
-  listRoutes(router, deps, {path: registerRoutePath, view: 'registers/show', page: (ctx) => loadRegister(ctx, deps)})
+  serveList(router, deps, registerNumberList)
   numberRoutes(router, deps)
 }
 
@@ -161,33 +150,8 @@ async function requireVisibleRegister(ctx: Ctx, deps: Deps): Promise<RegisterRow
   return orNotFound(await visibleRegister(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-async function loadRegisters(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'Register')) throw forbidden()
-  const rows = await visibleRegisters(deps.db, ability)
-  const year = registerYear(deps.clock.today())
-  const counts = await countRegisterNumbers(deps.db, pluckIds(rows))
-  const isBegun = defaultRegisterKinds.every(({code}) => rows.some((row) => row.year === year && row.code === code))
-  const toBegin = canSome(ability, 'edit', 'Register') && !isBegun ? year : null
-  return registersPage({rows, counts, toBegin}, ability, ctx.state.lang, translatorFor(ctx))
-}
-
 async function requireEditableProvince({db, ability}: Tx): Promise<string> {
   const unitId = await findEditableRegisterProvince(db, ability)
   if (unitId === null) throw forbidden()
   return unitId
-}
-
-async function loadRegister(ctx: Ctx, deps: Deps) {
-  const row = await requireVisibleRegister(ctx, deps)
-  const {caller, lang} = ctx.state
-  const {state = null} = readFilters(ctx.query, {state: choiceFilter(registerNumberStates)})
-  const number = Number(ctx.query.below)
-  const below = Number.isInteger(number) && number > 0 ? number : null
-  const found = await listRegisterNumbers(deps.db, row.id, {state, below, limit: pageSize + 1})
-  const numbers = found.slice(0, pageSize)
-  const hrefs = await loadNumberedDocumentPaths(deps, caller.ability, numbers)
-  const history = await loadTimeline(deps, caller, 'Register', row.id, lang)
-  const shown = {row, numbers, state, below, more: found.length > pageSize, hrefs, history}
-  return registerPage(shown, caller.ability, lang, translatorFor(ctx))
 }

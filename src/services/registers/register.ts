@@ -1,5 +1,13 @@
 // Registers of numbers (ทะเบียน): one for each kind of document and calendar year, starting at 1 in January.
-import {buddhistEraYearOffset, buildNormalisedSearchText, type Day, normaliseIdentifierNumber, yearOf} from '#thai'
+import {
+  buddhistEraYearOffset,
+  buildNormalisedSearchText,
+  type Day,
+  formatYear,
+  type Lang,
+  normaliseIdentifierNumber,
+  yearOf,
+} from '#thai'
 
 export const registersPath = '/registers'
 export const registerPath = (id: string): string => `${registersPath}/${id}`
@@ -55,3 +63,10 @@ const bareIssuer = (name: string): string =>
 
 /** Returns whether two issuer names mean the same office. A governor and their province count as the same issuer. */
 export const isSameIssuer = (a: string, b: string): boolean => bareIssuer(a) === bareIssuer(b)
+
+type RegisterNames = {nameTh: string; nameEn: string}
+
+export const registerName = ({nameTh, nameEn}: RegisterNames, lang: Lang): string => (lang === 'th' ? nameTh : nameEn)
+
+export const registerTitle = (register: RegisterNames & {year: number}, lang: Lang): string =>
+  `${registerName(register, lang)} ${formatYear(register.year, lang, 'long')}`

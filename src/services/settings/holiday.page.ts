@@ -1,18 +1,19 @@
 import type {Translate} from '#core'
-import {buddhistEraYearOffset, formatDay, type Lang, weekdayOf} from '#thai'
-import {callout, type FormViewContext} from '#web'
-import type {HolidayEntry} from './holiday.ts'
+import {buddhistEraYearOffset, type Day, formatDay, type Lang, weekdayOf, yearOf} from '#thai'
+import type {FormViewContext} from '#web'
+import {readFilters} from '#web/fields'
+import {buddhistYearSchema, type HolidayEntry} from './holiday.ts'
 import {buildRejectedChangeCallout} from './setting.page.ts'
 import type {HolidayChangeTable} from './tables.ts'
 
-const holidaysPath = '/settings/holidays'
+export const holidaysPath = '/settings/holidays'
 
 const crumbsTo = (t: Translate, ...more: {label: string; href: string | null}[]) => [
   {label: t('setting.holiday.title'), href: more.length > 0 ? holidaysPath : null},
   ...more,
 ]
 
-const buildSourceBadge = ({source, certainty, removed}: HolidayEntry, t: Translate) => {
+export const buildSourceBadge = ({source, certainty, removed}: HolidayEntry, t: Translate) => {
   if (removed) return {label: t('setting.holiday.source.removed'), tone: 'neutral'}
   if (source === 'office') return {label: t('setting.holiday.source.office'), tone: 'info'}
   if (certainty === 'doubtful') return {label: t('setting.holiday.source.doubtful'), tone: 'attention'}
@@ -31,36 +32,10 @@ const buildHolidayRow = (row: HolidayEntry, t: Translate, lang: Lang) => ({
   by: row.change?.setByName ?? null,
 })
 
-type YearPage = {year: number; years: number[]; lines: HolidayEntry[]; may: boolean; t: Translate; lang: Lang}
-
-/** The holidays of a year (Buddhist Era), with links to other years. */
-export function holidaysPage({year, years, lines, may, t, lang}: YearPage) {
-  const open = lines.filter(({removed}) => !removed)
-  const covered = years.includes(year)
-  const doubtful = open.some(({source, certainty}) => source === 'shipped' && certainty === 'doubtful')
-  const warning = !covered ? 'uncovered' : doubtful ? 'doubtful' : null
-  return {
-    title: t('setting.holiday.title'),
-    crumbs: crumbsTo(t),
-    year,
-    lead: t('setting.holiday.lead', {year, count: open.length}),
-    years: [...new Set([...years, year])].sort().map((each) => ({
-      year: each,
-      label: t('setting.holiday.year', {year: each}),
-      href: `${holidaysPath}?year=${each}`,
-      current: each === year,
-    })),
-    warning:
-      warning &&
-      callout('attention', t(`setting.holiday.${warning}.title`, {year}), t(`setting.holiday.${warning}.text`)),
-    can: {change: may},
-    more: may
-      ? [{label: t('setting.holiday.addYear'), href: `${holidaysPath}/years/new?year=${year}`, icon: 'calendar'}]
-      : [],
-    items: lines.map((row) => buildHolidayRow(row, t, lang)),
-    next: null,
-    total: lines.length,
-  }
+/** The Buddhist year in the query string; by default this year. */
+export function readHolidayYear(query: Readonly<Record<string, unknown>>, today: Day): number {
+  const {year} = readFilters(query, {year: (text) => buddhistYearSchema().safeParse(text).data})
+  return year ?? yearOf(today) + buddhistEraYearOffset
 }
 
 /** The page of the form that adds a day or a whole year. */

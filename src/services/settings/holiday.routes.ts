@@ -1,20 +1,17 @@
 import {can, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {buddhistEraYearOffset, isDay, yearOf} from '#thai'
 import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
-import {readFilters} from '#web/fields'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from './holiday.actions.ts'
 import {holidayChangeFields, holidayYearFields, newHolidayFields} from './holiday.fields.ts'
-import {formatHolidayYear, holidayFormPage, holidayPage, holidaysPage} from './holiday.page.ts'
-import {holidayYears, listHolidayChanges, listYearHolidays} from './holiday.store.ts'
-import {buddhistYearSchema} from './holiday.ts'
-
-const holidaysPath = '/settings/holidays'
+import {holidayList} from './holiday.list.ts'
+import {formatHolidayYear, holidayFormPage, holidayPage, holidaysPath, readHolidayYear} from './holiday.page.ts'
+import {listHolidayChanges, listYearHolidays} from './holiday.store.ts'
 
 /** The office's holidays, which everybody may see; the administrator and the head of HR edit them. */
 export function holidayRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: holidaysPath, view: 'settings/holiday/index', page: (ctx) => loadHolidays(ctx, deps)})
+  serveList(router, deps, holidayList)
   const form = formGroup<unknown>(router, deps, {messages: 'setting.holiday', load: requireChange})
   form('add', {
     path: `${holidaysPath}/new`,
@@ -32,7 +29,7 @@ export function holidayRoutes(router: Routes, deps: Deps): void {
     postTo: `${holidaysPath}/years`,
     fields: holidayYearFields,
     async values(_, ctx) {
-      const year = requestedYear(ctx, deps)
+      const year = readHolidayYear(ctx.query, deps.clock.today())
       return {year, days: formatHolidayYear(await listYearHolidays(deps.db, year - buddhistEraYearOffset))}
     },
     view: 'settings/holiday/form',
@@ -67,20 +64,6 @@ const mayChange = (ctx: Ctx) => can(ctx.state.caller.ability, 'change', 'Holiday
 /** Requires the permission to change holidays, so that a form is shown only to users who may submit it. */
 function requireChange(ctx: Ctx): void {
   if (!mayChange(ctx)) throw forbidden()
-}
-
-/** The Buddhist year in the query string; by default this year. */
-function requestedYear(ctx: Ctx, deps: Deps): number {
-  const {year} = readFilters(ctx.query, {year: (text) => buddhistYearSchema().safeParse(text).data})
-  return year ?? yearOf(deps.clock.today()) + buddhistEraYearOffset
-}
-
-async function loadHolidays(ctx: Ctx, deps: Deps) {
-  const year = requestedYear(ctx, deps)
-  const holidays = await listYearHolidays(deps.db, year - buddhistEraYearOffset)
-  const years = (await holidayYears(deps.db)).map((each) => each + buddhistEraYearOffset)
-  const {lang} = ctx.state
-  return holidaysPage({year, years, lines: holidays, may: mayChange(ctx), t: translatorFor(ctx), lang})
 }
 
 async function loadHoliday(ctx: Ctx, deps: Deps) {

@@ -44,6 +44,7 @@ export {
 export const settings: Module = {
   name: 'settings',
   pages: {under: ['settings'], read: async () => (await import('./routes.ts')).routes},
+  lists: async () => [(await import('./holiday.list.ts')).holidayList],
   abilities({actor, allow}) {
     allow('read', 'Holiday')
     if (hasRole(actor, 'administrator', 'hr-head')) allow('change', 'Holiday')

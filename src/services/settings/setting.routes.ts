@@ -1,8 +1,7 @@
 import {can, type Deps, langs, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
-import {listRoutes} from '#services/lists'
 import {buildNormalisedSearchText, cleanText, type Day} from '#thai'
-import {type Ctx, formGroup, pageHead, parseQueryParams, type Routes, translatorFor} from '#web'
+import {type Ctx, formGroup, pageHead, parseQueryParams, type Routes, show, translatorFor} from '#web'
 import {changeSetting} from './setting.actions.ts'
 import {settingFields, settingValueField} from './setting.fields.ts'
 import {listSettingProblems} from './setting.invariants.ts'
@@ -15,7 +14,7 @@ const maxSearchLength = 200
 
 /** `/settings` and `/settings/<key>`, for the administrator. */
 export function settingRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: '/settings', view: 'settings/setting/index', page: (ctx) => loadSettings(ctx, deps)})
+  router.get('/settings', async (ctx) => show(ctx, deps, 'settings/setting/index', await loadSettings(ctx, deps)))
   formGroup(router, deps, {messages: 'setting'})('change', {
     path: '/settings/:key',
     async load(ctx) {

@@ -115,6 +115,7 @@ export const signatures: Module = {
     under: ['recorded-later', 'signatures'],
     read: async () => (await import('./signature.routes.ts')).signatureRoutes,
   },
+  lists: async () => [(await import('./comparison/comparison.list.ts')).comparisonList],
   abilities({actor, allow, provinces}) {
     allow('list', 'PaperRecord', {
       provinceId: {$in: provinces('chief-auditor', 'auditor', 'governor', 'head-of-office')},

@@ -4,23 +4,14 @@ import {runComplianceCheck} from '#modules/compliance'
 import {setUpAuditOffice, type TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
 import {externalFindingInput} from '../../support/modules/audit/external-findings.ts'
+import {readListedResults, type ShownResult} from '../../support/modules/compliance/results.ts'
 import {
   type AuditUnitIds,
   insertTestEngagement,
   insertTestFinding,
 } from '../../support/modules/compliance/rule-subjects.ts'
 
-type Item = {outcome: string; sentence: string | null; rule: {id: string}; record: {id: string; label: string}}
-
-async function itemsOf(who: TestPersonWithClient): Promise<Item[]> {
-  const items: Item[] = []
-  for (let next: string | null = '/compliance/results'; next;) {
-    const page: {items: Item[]; next: string | null} = await readPageJson(who, next)
-    items.push(...page.items)
-    next = page.next
-  }
-  return items
-}
+const itemsOf = (who: TestPersonWithClient) => readListedResults(who.client)
 
 /** Sets up an unplanned engagement with one issued finding that has no response, and one draft finding. */
 async function audited(t: ExecutionContext) {
@@ -37,7 +28,7 @@ async function audited(t: ExecutionContext) {
   return {...office, agencyId, engagement, issued, draft}
 }
 
-const records = (items: readonly Item[]) => new Set(items.map(({record}) => record.id))
+const records = (items: readonly ShownResult[]) => new Set(items.map(({record}) => record.id))
 
 test('the audit unit and the governor see the compliance results of engagements and issued findings', async (t) => {
   const {chief, auditor, governor, engagement, issued, draft} = await audited(t)

@@ -81,11 +81,12 @@ test('a result that was stored before recurring duties had one result per occurr
     .execute()
   await up(deps.db.withoutPlugins())
   t.is((await results({full: true})).length, 3)
-  const {items} = await read(`/compliance/results?rule=${rule}`)
+  const {items} = await read(`/compliance/results?rule=${rule}&columns=assignee,exceptedUntil`)
   t.like(
     items.filter(({assignee}: {assignee: string}) => assignee),
-    [{href: first, occurrence: '1', exceptedUntil: '2027-06-30'}],
+    [{href: first, exceptedUntil: '2027-06-30'}],
   )
+  t.is((await read(first)).occurrence, '1')
   t.deepEqual(await deps.db.selectFrom('removedBreach').select('id').execute(), [])
 })
 

@@ -36,8 +36,8 @@ const figuresOfCard = ({id, figure, href, chart, note}: OverviewCard): Figure[] 
 
 /** Returns the total that a list states, and the number of its rows. A sorted list reads every row to get its total. */
 async function countListed(who: Client, href: string): Promise<number[]> {
-  const {total, items, next} = await read(who, href)
-  if (!next) return [total, items.length]
+  const {total, items, pager} = await read(who, href)
+  if (!pager.next) return [total, items.length]
   return [total, (await read(who, `${href}${href.includes('?') ? '&' : '?'}sort=since`)).total]
 }
 

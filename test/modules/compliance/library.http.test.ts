@@ -28,7 +28,7 @@ async function withPractice(t: ExecutionContext) {
   await runComplianceCheck(depsWithToday(deps, '2027-01-08'))
   await runComplianceCheck(deps)
   const {ruleId} = await model(change)
-  const today = async () => (await model(`/compliance/results?rule=${ruleId}`)).items[0].outcomeName
+  const today = async () => (await model((await model(`/compliance/results?rule=${ruleId}`)).items[0].href)).outcomeName
   return {...office, ruleId, path: `/compliance/rules/${ruleId}`, today}
 }
 
@@ -65,7 +65,8 @@ test('exceeding a rule’s legally confirmed limit is a breach of law, whereas e
   const overAYear = await onProbation('2025-06-01')
   await approve(await save(`${probation}/confirmation`, {clause: 'ข้อ 1', 'source-monthsInAll': 'text'}))
   const results = '/compliance/results?rule=civil-service/probation-evaluated&outcome=breached&missed='
-  t.like(await model(`${results}no`), {total: 1, items: [{record: {id: overAYear}}]})
+  const {total, items} = await model(`${results}no`)
+  t.deepEqual([total, (await model(items[0].href)).record.id], [1, overAYear])
   t.is((await model(`${results}yes`)).total, 1)
 })
 

@@ -6,6 +6,7 @@ import {runComplianceCheck} from '#modules/compliance'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
+import {readListedResults} from '../../support/modules/compliance/results.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
@@ -40,7 +41,7 @@ const labels = (items: {record: {label: string}}[]) => items.map(({record}) => r
 test('missing only the office’s own deadline is shown as a departure from practice rather than a breach of law, on the record and result pages', async (t) => {
   const {hr, id} = await strictOffice(t)
   const [item] = (await hr.getJson('/compliance/results?q=ห้าเดือน&outcome=breached')).json().items
-  t.like(item, {outcome: 'breached', missed: true})
+  t.is(item.outcome, missed)
   for (const address of [`/personnel/officials/${id}`, item.href]) {
     const {text} = await hr.get(address)
     t.true(text.includes(missed), address)
@@ -62,8 +63,8 @@ test('departures from practice are counted and listed separately from breaches',
       {label: missed, value: '1'},
     ],
   )
-  t.deepEqual(labels((await list(first.href)).items), ['นายเจ็ดเดือน ทดสอบ'])
-  t.like(await list(second.href), {total: 1, items: [{record: {label: 'นายห้าเดือน ทดสอบ'}}]})
+  t.deepEqual(labels(await readListedResults(hr, first.href)), ['นายเจ็ดเดือน ทดสอบ'])
+  t.like(await list(second.href), {total: 1, items: [{record: 'นายห้าเดือน ทดสอบ'}]})
   t.deepEqual(labels(overview.breaches), ['นายเจ็ดเดือน ทดสอบ'])
   t.like((await list('/compliance/years/2570')).changes[0], {count: 1, lines: [{label: 'นายเจ็ดเดือน ทดสอบ'}]})
   const {headings} = await list('/')

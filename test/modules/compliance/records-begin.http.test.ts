@@ -16,6 +16,7 @@ import {holidayCalendar} from '#services/settings'
 import {generatedHeadings, generateOfficials} from '../../../bench/officials-generator.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
+import {readListedResults} from '../../support/modules/compliance/results.ts'
 import {seedTestUnits} from '../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {setRecordsBeginDate} from '../../support/services/live.ts'
@@ -41,7 +42,7 @@ test('a new province that starts in January with 400 officials and an audit unit
   await runComplianceCheck(deps)
   t.false((await breached(deps)).includes('comptroller-general/code-of-ethics-acknowledged'))
   const auditor = await as('chief-auditor', named('จังหวัดยโสธร').id)
-  const {items} = (await auditor.getJson('/compliance/results?outcome=undecided')).json()
+  const items = await readListedResults(auditor, '/compliance/results?outcome=undecided')
   t.regex(JSON.stringify(items), /code-of-ethics-acknowledged/, 'the first year may be on paper')
 
   await runComplianceCheck({...deps, clock: fixedDateClock('2028-01-14')})

@@ -1,7 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
 import {pluckIds} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import type {ShownResult} from '../../support/modules/compliance/results.ts'
 import {readStatementWorkbook} from '../../support/modules/compliance/statement.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
 import {createApiClient, readAllPages} from '../../support/services/tokens.ts'
@@ -29,7 +31,18 @@ test('a program gets the results of the page, with the same values and in the sa
     const page = (await person.getJson(`${results}?${query}`)).json()
     const {items} = (await program.get(`${results}?${query}`)).json()
     t.true(page.items.length > 0, query)
-    t.like(page.items, items.slice(0, page.items.length), query)
+    const shown = (items as ShownResult[]).map(
+      ({id, href, record, unit, outcomeName, heading, sentence, dueOn, since}) => ({
+        ...{id, href, heading, dueOn, since},
+        ...{
+          record: record.label,
+          unit: unit?.name ?? null,
+          outcome: translator('th')(`outcome.${outcomeName}`),
+          found: sentence,
+        },
+      }),
+    )
+    t.like(page.items, shown.slice(0, page.items.length), query)
   }
   const {program} = await as('hr-head')
   for (const query of ['rule=civil-service/no-such-rule', 'subject=oficial', 'unit=nowhere', 'after=x'])

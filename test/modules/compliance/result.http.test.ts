@@ -3,10 +3,13 @@ import {can, type Role} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
+import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {countQueries} from '../../support/databases/queries.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
+import {readListedResults, type ShownResult} from '../../support/modules/compliance/results.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
+import {readAllRows} from '../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {changeOfficial, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
@@ -47,29 +50,6 @@ async function office(t: ExecutionContext) {
   return {deps, province, treasury, health, absent, newcomer, misdated, officials}
 }
 
-type Item = {
-  id: string
-  href: string
-  outcome: string
-  sentence: string | null
-  dueOn: string | null
-  rule: {id: string}
-  record: {id: string; label: string}
-}
-
-async function everyItem(
-  client: {getJson(path: string): Promise<{status: number; json(): {items: Item[]; next: string | null}}>},
-  path = '/compliance/results',
-) {
-  const items: Item[] = []
-  for (let next: string | null = path; next;) {
-    const page = (await client.getJson(next)).json()
-    items.push(...page.items)
-    next = page.next
-  }
-  return items
-}
-
 const roles: {role: Role; at: 'province' | 'treasury'}[] = [
   {role: 'hr-head', at: 'province'},
   {role: 'hr-officer', at: 'treasury'},
@@ -94,7 +74,7 @@ for (const {role, at} of roles)
         .filter(([, fields]) => fields.some((field) => can(caller.ability, 'read', 'Official', {id, unitId}, field)))
         .map(([rule]) => `${id} ${rule}`),
     )
-    const listed = await everyItem(client)
+    const listed = await readListedResults(client)
     t.deepEqual(listed.map((item) => `${item.record.id} ${item.rule.id}`).sort(), expected.sort())
     const overview = (await client.getJson('/compliance')).json()
     const counted = overview.totals.reduce((sum: number, {count}: {count: number}) => sum + count, 0)
@@ -109,7 +89,7 @@ test('an official sees the results of their own record and no others', async (t)
   const {deps, absent} = await office(t)
   const {cookie} = await createTestPerson(deps, {officialId: absent})
   const client = (await serve(t, deps)).as(cookie)
-  const items = await everyItem(client)
+  const items = await readListedResults(client)
   t.is(items.length, 4)
   t.true(items.every(({record}) => record.id === absent))
   t.false((await client.get('/compliance')).text.includes('href="/compliance" aria-current'))
@@ -120,23 +100,46 @@ test('a user who may not read birth dates sees that a retirement date is wrong, 
   const client = await serve(t, deps)
   const governor = await createTestPerson(deps, {roles: ['governor'], unitId: province})
   const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
-  const find = (items: Item[]) => items.find(({record, rule}) => record.id === misdated && rule.id === rules.retirement)
-  const seen = find(await everyItem(client.as(governor.cookie)))
+  const find = (items: ShownResult[]) =>
+    items.find(({record, rule}) => record.id === misdated && rule.id === rules.retirement)
+  const seen = find(await readListedResults(client.as(governor.cookie)))
   t.like(seen, {outcome: 'breached', sentence: null})
+  const listed = await client
+    .as(governor.cookie)
+    .getJson(`/compliance/results?outcome=breached&rule=${rules.retirement}`)
+  t.like(listed.json().items, [{id: seen?.id, found: null, dueOn: null}])
+  t.false(listed.text.includes('2523'), 'the year of birth')
   const page = await client.as(governor.cookie).getJson(seen?.href ?? '')
   t.like(page.json(), {withheld: true, reasons: [], law: null, dueOn: null, nextOn: null, mend: null})
   t.false(page.text.includes('1980'), 'the year of birth')
   const html = await client.as(governor.cookie).get(seen?.href ?? '')
   t.false(html.text.includes('2523'), 'the year of birth')
-  const known = find(await everyItem(client.as(hr.cookie)))
+  const known = find(await readListedResults(client.as(hr.cookie)))
   t.regex(known?.sentence ?? '', /1 พฤษภาคม พ.ศ. 2523/)
+})
+
+test('a breach is outstanding from its deadline, and a reader who may not see the rule’s values gets no number of days', async (t) => {
+  const {deps, province, treasury} = await office(t)
+  await insertCompliantOfficial(deps, treasury, {onProbationSince: '2026-06-01', probationEvaluations: 0})
+  await runComplianceCheck(deps, {full: true})
+  const nobody = await serve(t, deps)
+  async function readDaysOpen(role: Role, rule: string) {
+    const client = nobody.as((await createTestPerson(deps, {roles: [role], unitId: province})).cookie)
+    const {items} = (await client.getJson(`/compliance/results?outcome=breached&rule=${rule}&from.daysOpen=0`)).json()
+    return items.map(({dueOn, daysOpen}: Record<string, unknown>) => [dueOn, daysOpen])
+  }
+  const [[dueOn, daysOpen]] = await readDaysOpen('hr-head', rules.probation)
+  t.true(daysOpen > 30)
+  t.is(addDays(dueOn, daysOpen), '2027-01-15')
+  t.deepEqual(await readDaysOpen('hr-head', rules.retirement), [[null, 0]])
+  t.deepEqual(await readDaysOpen('governor', rules.retirement), [])
 })
 
 test('a result shows its outcome, reasons, legal citation and a link to the form that fixes it', async (t) => {
   const {deps, province, absent} = await office(t)
   const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
-  const [item] = await everyItem(client, `/compliance/results?outcome=breached&rule=${rules.absence}`)
+  const [item] = await readListedResults(client, `/compliance/results?outcome=breached&rule=${rules.absence}`)
   const model = (await client.getJson(item?.href ?? '')).json()
   t.like(model, {outcome: 'breached', since: '2027-01-15', withheld: false, ask: null})
   t.regex(model.said, /ตั้งแต่ 1 ธันวาคม พ.ศ. 2569 เกิน 15 วัน แต่ยังไม่มีการดำเนินการทางวินัย/)
@@ -156,7 +159,7 @@ test('a user who may not correct a record is told whom to ask', async (t) => {
   const {deps, absent} = await office(t)
   const {cookie} = await createTestPerson(deps, {officialId: absent})
   const client = (await serve(t, deps)).as(cookie)
-  const [item] = await everyItem(client, '/compliance/results?outcome=breached')
+  const [item] = await readListedResults(client, '/compliance/results?outcome=breached')
   const model = (await client.getJson(item?.href ?? '')).json()
   t.is(model.mend, null)
   t.regex(model.ask, /ผู้ที่ดำเนินการเรื่องนี้ได้: หัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล/)
@@ -168,7 +171,7 @@ test('a national ID number appears in no stored result and on no page', async (t
   t.false(rows.some(({grounds}) => /[0-9]{13}/.test(grounds)))
   const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
-  const [item] = await everyItem(client, `/compliance/results?rule=${rules.nationalId}`)
+  const [item] = await readListedResults(client, `/compliance/results?rule=${rules.nationalId}`)
   const model = (await client.getJson(item?.href ?? '')).json()
   t.is(model.reasons[0].is, 'ไม่แสดง เพราะเป็นข้อมูลลับ')
 })
@@ -177,7 +180,7 @@ test('a rule not verified against the legal text is marked as such wherever its 
   const {deps, province} = await office(t)
   const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
-  const [item] = await everyItem(client, `/compliance/results?outcome=due`)
+  const [item] = await readListedResults(client, `/compliance/results?outcome=due`)
   const paths = [
     '/compliance',
     '/compliance/results?outcome=due',
@@ -198,9 +201,9 @@ test('filters in the URL are shown as chips, each linking to the list without th
   t.is(model.total, 1)
   t.deepEqual(
     model.chips.map(({label}: {label: string}) => label),
-    ['ไม่เป็นไปตามเกณฑ์ หรือไม่เป็นไปตามแนวปฏิบัติ', 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'],
+    ['ค้นหา · “ผิดวัน”', 'ผลการตรวจ · ไม่เป็นไปตามเกณฑ์ หรือไม่เป็นไปตามแนวปฏิบัติ', 'หน่วยงาน · สำนักงานสาธารณสุขจังหวัดมุกดาหาร'],
   )
-  t.is(new URL(model.chips[0].href, client.url).searchParams.get('outcome'), null)
+  t.is(new URL(model.chips[1].href, client.url).searchParams.get('outcome'), null)
   t.is((await client.getJson(`/compliance/results?q=${encodeURIComponent('100%')}`)).json().total, 0)
 })
 
@@ -211,7 +214,7 @@ test('the authority and severity filters apply to the list, its count, its pagin
   const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
   const {rules: catalogue} = currentRuleCatalogue(deps)
-  const whole = await everyItem(client)
+  const whole = await readListedResults(client)
   for (const [question, belongs] of [
     ['authority=civil-service', (id: string) => id.startsWith('civil-service/')],
     ['authority=interior', (id: string) => id.startsWith('interior/')],
@@ -225,11 +228,7 @@ test('the authority and severity filters apply to the list, its count, its pagin
   ] as const) {
     const path = `/compliance/results?${question}`
     const expected = whole.filter(({rule}) => belongs(rule.id)).map(({id}) => id)
-    t.deepEqual(
-      (await everyItem(client, path)).map(({id}) => id),
-      expected,
-      question,
-    )
+    t.deepEqual(await readAllRows(client, path), expected, question)
     t.is((await client.getJson(path)).json().total, expected.length, question)
     const response = await fetch(`${client.url}/compliance/results/export.xlsx?${question}`, {headers: {cookie}})
     const {rows} = await parseSheet(new Uint8Array(await response.arrayBuffer()))
@@ -237,13 +236,12 @@ test('the authority and severity filters apply to the list, its count, its pagin
   }
   const model = (await client.getJson('/compliance/results?authority=civil-service&severity=high&q=a')).json()
   t.deepEqual(
-    model.chips.map(({label, href}: {label: string; href: string}) => [label, href]),
+    model.chips.slice(1).map(({label, href}: {label: string; href: string}) => [label, href]),
     [
-      ['สำนักงาน ก.พ.', '/compliance/results?q=a&severity=high'],
-      ['ความสำคัญสูง', '/compliance/results?q=a&authority=civil-service'],
+      ['ที่มาของเกณฑ์ · สำนักงาน ก.พ.', '/compliance/results?severity=high&q=a'],
+      ['ความสำคัญ · สูง', '/compliance/results?authority=civil-service&q=a'],
     ],
   )
-  t.regex(model.sentence, /ตามเกณฑ์ที่มาจากสำนักงาน ก\.พ\. ความสำคัญสูง/)
   const {error} = (await client.getJson('/compliance/results?authority=nobody&severity=worst')).json()
   t.deepEqual(Object.keys(error.fields), ['authority', 'severity'])
 })
@@ -256,7 +254,7 @@ test('the overview counts results by severity and by authority, and each count l
   ]) {
     const client = (await serve(t, deps)).as((await createTestPerson(deps, who)).cookie)
     const overview = (await client.getJson('/compliance')).json()
-    const whole = await everyItem(client)
+    const whole = await readAllRows(client, '/compliance/results')
     const views: {id: string; href: string; counts: {outcome: string; count: number; href: string}[]}[] = [
       ...overview.severities,
       ...overview.authorities,
@@ -267,7 +265,7 @@ test('the overview counts results by severity and by authority, and each count l
     )
     for (const {id, counts} of views)
       for (const {outcome, count, href} of counts)
-        t.is((await everyItem(client, href)).length, count, `${id} ${outcome}`)
+        t.is((await readAllRows(client, href)).length, count, `${id} ${outcome}`)
     for (const kind of [overview.severities, overview.authorities])
       t.is(
         kind
@@ -283,7 +281,7 @@ test('paging lists each result once, the most urgent first', async (t) => {
   for (let place = 0; place < 30; place++) await insertCompliantOfficial(deps, treasury, {surname: `ที่${place}`})
   await runComplianceCheck(deps, {full: true})
   const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
-  const items = await everyItem((await serve(t, deps)).as(cookie))
+  const items = await readListedResults((await serve(t, deps)).as(cookie))
   t.is(items.length, 33 * 4)
   t.is(new Set(items.map(({id}) => id)).size, items.length)
   const order = ['breached', 'undecided', 'due', 'met', 'not-applicable']
@@ -298,7 +296,7 @@ test('the workbook contains what the list shows, and the audit trail records who
   const {deps, province} = await office(t)
   const {cookie, accountId} = await createTestPerson(deps, {roles: ['governor'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
-  const items = await everyItem(client, '/compliance/results?outcome=breached')
+  const items = await readListedResults(client, '/compliance/results?outcome=breached')
   const response = await fetch(`${client.url}/compliance/results/export.xlsx?outcome=breached`, {headers: {cookie}})
   t.is(response.headers.get('content-type'), 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet')
   const {rows} = await parseSheet(new Uint8Array(await response.arrayBuffer()))
@@ -317,7 +315,7 @@ test('exporting compliance results as a background job produces a workbook with 
   const client = (await serve(t, deps)).as(
     (await createTestPerson(deps, {roles: ['governor'], unitId: province})).cookie,
   )
-  const items = await everyItem(client, '/compliance/results?outcome=breached')
+  const items = await readListedResults(client, '/compliance/results?outcome=breached')
   const {location} = await client.post('/compliance/results/export', {form: 'xlsx', list: 'outcome=breached'})
   await runJobs(deps)
   const made = (await client.getJson(location ?? '')).json()
@@ -330,14 +328,14 @@ test('counts are updated when a record is edited or moves to another unit', asyn
   const {cookie} = await createTestPerson(deps, {roles: ['hr-officer'], unitId: treasury})
   const client = (await serve(t, deps)).as(cookie)
   const breached = async () =>
-    (await client.getJson('/compliance')).json().totals.find(({outcome}: Item) => outcome === 'breached').count
+    (await client.getJson('/compliance')).json().totals.find(({outcome}: ShownResult) => outcome === 'breached').count
   t.is(await breached(), 1)
   await changeOfficial(deps, newcomer, {retiresOn: null})
   await runJobs(deps)
   t.is(await breached(), 2)
   await changeOfficial(deps, absent, {unitId: health})
   t.is(await breached(), 1)
-  t.false((await everyItem(client)).some(({record}) => record.id === absent))
+  t.false((await readListedResults(client)).some(({record}) => record.id === absent))
 })
 
 test('pages run as many queries for many results as for few', async (t) => {
@@ -376,7 +374,7 @@ test('every compliance page is valid HTML in both languages', async (t) => {
   const {deps, province} = await office(t)
   const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
-  const items = await everyItem(client)
+  const items = await readListedResults(client)
   const result = (outcome: string) => items.find((item) => item.outcome === outcome)?.href ?? ''
   const paths = [
     '/compliance',

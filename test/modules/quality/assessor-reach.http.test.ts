@@ -30,6 +30,7 @@ import {
   setUpAssessmentWithAssessor,
 } from '../../support/modules/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/modules/quality/quality.ts'
+import {cellOf, type ListCell} from '../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {accessByRoute} from '../../support/permissions/addresses.ts'
 import {sampleScanUpload} from '../../support/services/pen-office.ts'
@@ -103,7 +104,7 @@ test('an assessor’s lists contain only the records that the assessor may open'
     for (const href of linksIn((await outsider.client.get(shown)).text))
       t.true((await outsider.client.get(href)).status < 400, `${shown} leads to ${href}`)
   const records = (await readPageJson(outsider, '/trail')).items.map(
-    ({record}: {record: {kind: string}}) => record.kind,
+    (item: {record: string; cells: ListCell[]}) => cellOf(item, 'record').lines[0]?.text ?? item.record,
   )
   t.deepEqual([...new Set(records)].sort(), ['บทบาท', 'หน่วยงาน'])
 })

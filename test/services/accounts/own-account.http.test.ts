@@ -3,6 +3,7 @@ import {transact} from '#core'
 import {newId} from '#lib'
 import {purgeExpiredSessionData} from '#services/accounts'
 import {changeSetting, settings} from '#services/settings'
+import {cellOf, type ListCell} from '../../support/pages/list-rows.ts'
 import {
   type AccountsOffice,
   createPasswordAccount,
@@ -103,11 +104,9 @@ test('a user can list their sessions, and end one or all of them', async (t) => 
   const here = await signIn(there)
   const list = (await here.getJson('/account/sessions')).json()
   t.is(list.total, 2)
-  t.like(
-    list.items.find((item: {current: boolean}) => item.current),
-    {device: 'Chrome บน Windows', address: '127.0.0.1'},
-  )
-  const old = list.items.find((item: {current: boolean}) => !item.current)
+  const isCurrent = (item: {cells: ListCell[]}) => cellOf(item, 'device').lines.length > 0
+  t.like(list.items.find(isCurrent), {device: 'Chrome บน Windows', address: '127.0.0.1'})
+  const old = list.items.find((item: {cells: ListCell[]}) => !isCurrent(item))
   t.is((await there.client.as(other.cookie).postJson(`/account/sessions/${old.id}/removal`)).status, 404)
   t.is((await here.post(`/account/sessions/${old.id}/removal`)).location, '/account/sessions')
   t.is((await there.client.as(cookie).getJson('/')).status, 401)

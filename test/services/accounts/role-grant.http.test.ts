@@ -202,7 +202,7 @@ test('assigning or revoking a role takes effect on the user’s next request', a
   const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
   const malee = await createPasswordAccount(deps, 'malee')
   const own = client.as(malee.cookie)
-  t.is((await own.getJson('/accounts')).status, 403)
+  t.is((await own.getJson('/accounts')).status, 404)
   await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('administrator', null))
   t.is((await own.getJson('/accounts')).status, 200)
   const {id} = await deps.db
@@ -214,7 +214,7 @@ test('assigning or revoking a role takes effect on the user’s next request', a
     (await client.as(admin.cookie).post(`/accounts/grants/${id}/revocation`, {version: '1', reason: 'พ้นหน้าที่'})).status,
     303,
   )
-  t.is((await own.getJson('/accounts')).status, 403)
+  t.is((await own.getJson('/accounts')).status, 404)
 })
 
 test('a role is in force only from its start date through its end date', async (t) => {
@@ -228,9 +228,9 @@ test('a role is in force only from its start date through its end date', async (
     await deps.db.updateTable('session').set({lastSeenAt: clock.now(), createdAt: clock.now()}).execute()
     return (await client.as(malee.cookie).getJson('/accounts')).status
   }
-  t.is(await statusAfter(0), 403)
+  t.is(await statusAfter(0), 404)
   t.is(await statusAfter(86_400), 200)
-  t.is(await statusAfter(86_400), 403)
+  t.is(await statusAfter(86_400), 404)
 })
 
 test('the last administrator cannot be revoked', async (t) => {
@@ -276,7 +276,7 @@ test('a password link for an account with a privileged role works only after a s
   for (const other of [clerk, auditor])
     t.is((await client.as(other.cookie).postJson(`/accounts/links/${id}/confirmation`, {version: 1})).status, 404)
   t.is((await client.as(admin.cookie).postJson(`/accounts/links/${id}/confirmation`, {version: 1})).status, 403)
-  t.is((await client.as(head.cookie).getJson('/accounts/confirmations')).json().items[0].kind, 'link')
+  t.is((await client.as(head.cookie).getJson('/accounts/confirmations')).json().items[0].href, `/accounts/links/${id}`)
   t.is((await client.as(head.cookie).get(`/accounts/links/${id}`)).status, 200)
   clock.forward(2 * 86_400)
   await deps.db.updateTable('session').set({lastSeenAt: clock.now(), createdAt: clock.now()}).execute()

@@ -26,7 +26,7 @@ test('requiring a second factor for a role permanently revokes the API tokens of
   ]
   const programs = await Promise.all(owners.map((each) => createApiClient(each)))
   await demand(['hr-head'])
-  t.is(await stateAt(nobody.as(cookie)), 'ended')
+  t.is(await stateAt(nobody.as(cookie)), 'เพิกถอนแล้ว')
   const byCommand = transact(deps, await consoleCaller(deps), (tx) =>
     createApiToken(tx, deps, accountId, {...defaultTokenInput, access: 'read'}),
   )
@@ -47,11 +47,11 @@ test('a token is revoked on the start date of a role that requires a second fact
     return {program, client: nobody.as(cookie)}
   }
   const {program, client} = await officerFrom('2027-01-16')
-  t.is(await stateAt((await officerFrom('2027-01-15')).client), 'ended')
+  t.is(await stateAt((await officerFrom('2027-01-15')).client), 'เพิกถอนแล้ว')
   t.true(await works(program))
   setCurrentDay(deps, '2027-01-16')
   t.false(await works(program))
-  t.is(await stateAt(client), 'ended')
+  t.is(await stateAt(client), 'เพิกถอนแล้ว')
 })
 
 test('adding a required second factor revokes earlier tokens, even unused ones, but adding a voluntary factor revokes none', async (t) => {

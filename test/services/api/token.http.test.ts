@@ -41,7 +41,7 @@ test('a token’s secret is shown once and never stored, and the list shows when
   const form = {...defaultTokenInput, submission: newId()}
   const [secret = ''] = /mukda_[\w-]{43}/.exec((await hr.post('/account/tokens', form)).text) ?? []
   t.like(await hr.post('/account/tokens', form), {status: 303, location: '/account/tokens'})
-  t.like(await listOf(hr), {items: {length: 1, 0: {name: defaultTokenInput.name, state: 'live', lastUsedAt: null}}})
+  t.like(await listOf(hr), {items: {length: 1, 0: {name: defaultTokenInput.name, state: 'ใช้ได้', lastUsedAt: null}}})
   const {status, headers, json} = await apiClientWithToken(hr, secret).get(`${officials}?lang=en`)
   t.deepEqual([status, headers.getSetCookie(), json().items], [200, [], []])
   t.truthy((await listOf(hr)).items[0].lastUsedAt)
@@ -197,7 +197,7 @@ test('only its owner or the administrator can revoke a token, and it expires aft
   t.deepEqual(await statuses(), [401, 401, 200])
   setCurrentDay(deps, '2027-01-16')
   t.deepEqual(await statuses(), [401, 401, 401])
-  t.like((await listOf(hr)).items, [{state: 'expired'}, {state: 'ended'}, {state: 'ended'}])
+  t.like((await listOf(hr)).items, [{state: 'หมดอายุ'}, {state: 'เพิกถอนแล้ว'}, {state: 'เพิกถอนแล้ว'}])
 })
 
 test('tokens are permanently revoked when their account is closed or its password is set through a link', async (t) => {

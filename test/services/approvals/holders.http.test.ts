@@ -1,6 +1,7 @@
 import test from 'ava'
 import type {Office} from '#core'
 import {listSigners, loadSignatureLines} from '#services/signatures'
+import {rowText} from '../../support/pages/list-rows.ts'
 import {loadLastSignatureLines, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {extractErrorFields, sampleScanUpload, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 import {findStepWithdrawalPath, signatureScan, submitSignatureForm} from '../../support/services/signatures.ts'
@@ -64,7 +65,9 @@ test('an approver who holds the position but has no user role sees paper signatu
   await t.throwsAsync(office.proposed({by: own}))
   const paper = await office.waiting()
   t.is((await office.record(paper, {...approved, signer: own.accountId})).status, 303)
-  t.like((await readApprovalPage(own, '/decisions/signed')).items, [{href: paper, onPaper: true}])
+  const [signed] = (await readApprovalPage(own, '/decisions/signed')).items
+  t.is(signed.href, paper)
+  t.regex(rowText(signed), /ผู้อื่นบันทึกแทน/)
 })
 
 test('an unregistered signer can be entered by name with a scan, but must not be the submitter or the recorder', async (t) => {

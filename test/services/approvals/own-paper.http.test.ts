@@ -1,4 +1,5 @@
 import test from 'ava'
+import {rowText} from '../../support/pages/list-rows.ts'
 import {
   postPaperSignature,
   readApprovalPage,
@@ -37,7 +38,9 @@ test('a submitter needs a scan to record the decision on their own request, and 
   const pen = {outcome: 'approve', signer: office.governor, signedOn}
   t.regex((await postPaperSignature(office, front, own, pen, null)).text, /โปรดแนบภาพสแกน/)
   t.is((await postPaperSignature(office, front, own, pen)).status, 303)
-  t.like((await readApprovalPage(office.governor, '/decisions/signed')).items, [{href: own, onPaper: true}])
+  const [listed] = (await readApprovalPage(office.governor, '/decisions/signed')).items
+  t.is(listed.href, own)
+  t.regex(rowText(listed), /ผู้อื่นบันทึกแทน/)
 
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   await office.mandate(acting, {kind: 'acting-for'})

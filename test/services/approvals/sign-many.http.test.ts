@@ -138,12 +138,12 @@ test('paging through the list of signed requests returns each request exactly on
   for (const paper of papers.toReversed())
     await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
   const one = await readApprovalPage(office.governor, '/decisions/signed')
-  const two = await readApprovalPage(office.governor, one.next)
+  const two = await readApprovalPage(office.governor, one.pager.next)
   t.deepEqual(
     [...one.items, ...two.items].map(({id}: Item) => id),
     papers.map(idOf),
   )
-  t.is(two.next, null)
+  t.is(two.pager.next, null)
 })
 
 test('paging through the inbox and the front office’s list returns each request once, oldest first', async (t) => {

@@ -35,7 +35,7 @@ test('an auditor sees which field of a personnel file was corrected, but neither
   t.regex(birth.fields, /เกิด/)
   t.is(salary.fields, 'เงินเดือน')
   t.regex((await hr.client.get(salary.href)).text, /26,230/)
-  t.regex((await auditor.client.get(trail)).text, /facts-note">เงินเดือน/)
+  t.regex((await auditor.client.get(trail)).text, /second-line">เงินเดือน/)
   t.like((await auditor.client.getJson(salary.href)).json().changes, {length: 1, 0: {label: 'เงินเดือน'}})
   for (const path of [trail, salary.href, birth.href])
     t.notRegex((await auditor.client.getJson(path)).text, /26,?230|2531|1988|พิมพ์ผิด/, path)
@@ -49,7 +49,7 @@ test('a withheld field is not named if it concerns discipline, or if an order ch
     tx.record({...about, type: 'personnel.official.corrected', ...opened})
     tx.record({...about, type: 'personnel.official.ordered', before: {salary: 3_000_000}, after: {salary: 2_880_000}})
   })
-  t.like((await list()).items, [{fields: ''}, {fields: ''}])
+  t.like((await list()).items, [{fields: null}, {fields: null}])
   t.like((await hr.client.getJson(trail)).json().items, [{fields: 'เงินเดือน'}])
 })
 
@@ -61,7 +61,7 @@ test('the trail is filtered by a part of the name of the person who acted', asyn
     (await list(`&who=${encodeURIComponent(who)}`)).items.map((item: {who: string}) => item.who)
   t.deepEqual(await listActors('มานะ'), ['นายมานะ ทะเบียน'])
   t.deepEqual(await listActors('%'), [])
-  t.regex((await auditor.client.get('/trail/filters?who=mana')).text, /name="who"[^>]*value="mana"/)
+  t.regex((await auditor.client.get('/trail?panel=filters&who=mana')).text, /name="who"[^>]*value="mana"/)
 })
 
 test('the history shows an earlier name only to those who may read former names', async (t) => {

@@ -3,6 +3,7 @@ import type {RecordKind} from '#core'
 import {history} from '#services/history'
 import {settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
+import {rowText} from '../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {fakeRecordsModule, insertFakeRecords, recordFakeEvents} from '../../support/services/papers.ts'
 
@@ -18,14 +19,14 @@ test('the audit trail shows each event’s action, record, actor and time', asyn
   const {deps, reader, client} = await open(t)
   const [id = ''] = await insertFakeRecords(deps, reader)
   await recordFakeEvents(deps, reader, [id], {actingFor: 'ผู้ว่าราชการจังหวัด'})
-  const {items, next, total} = (await client.getJson('/trail')).json()
+  const {items, pager, total} = (await client.getJson('/trail')).json()
   t.like(items[0], {
     what: 'เปลี่ยนการตั้งค่า',
     who: 'ผู้อ่าน',
-    actingFor: 'ผู้ว่าราชการจังหวัด',
-    record: {kind: 'ไฟล์แนบ', name: `เอกสาร ${id.slice(-3)}`, href: `/papers/${id}`},
+    record: `เอกสาร ${id.slice(-3)}`,
   })
-  t.deepEqual([next, total], [null, null])
+  t.regex(rowText(items[0]), /ไฟล์แนบ.*ผู้ว่าราชการจังหวัด.* \d\d:\d\d/)
+  t.deepEqual([pager.next, total], [null, null])
   for (const lang of ['th', 'en']) t.is((await client.get(`/trail?lang=${lang}`)).status, 200)
 })
 
@@ -91,20 +92,20 @@ test('the trail can be filtered by record, type, person and dates, and each filt
   t.is(await count(`account=${other.accountId}`), 1)
   t.is(await count('type=files.file.attached'), 1)
   const today = new Date(Date.now() + 7 * 3_600_000).toISOString().slice(0, 10)
-  t.is(await count(`from=${today}&to=${today}`), 4)
-  t.is(await count('from=2100-01-01'), 0)
-  t.is(await count('to=1/1/2560'), 0)
+  t.is(await count(`fromDay=${today}&toDay=${today}`), 4)
+  t.is(await count('fromDay=2100-01-01'), 0)
+  t.is(await count('toDay=1/1/2560'), 0)
   const page = (await client.getJson(`/trail?subject=Paper&id=${first}&account=${other.accountId}`)).json()
   t.deepEqual(
     page.chips.map((chip: {href: string}) => chip.href),
-    [`/trail?account=${other.accountId}`, `/trail?subject=Paper&id=${first}`],
+    [`/trail?subject=Paper&account=${other.accountId}`, `/trail?subject=Paper&id=${first}`],
   )
 })
 
 test('an invalid date in the query string shows an error instead of the events', async (t) => {
   const {deps, reader, client} = await open(t)
   await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader))
-  const page = await client.get('/trail?from=1/2/69')
+  const page = await client.get('/trail?fromDay=1/2/69')
   t.is(page.status, 422)
   t.regex(page.text, /มีไม่ครบสี่หลัก/)
   t.notRegex(page.text, /href="\/trail\/0/)
@@ -119,8 +120,8 @@ test('the administrator sees trail events for settings, but none for the departm
   await client.post('/settings/files.megabytes', {value: '10', reason: 'เครือข่ายช้า'})
   const {items} = (await client.getJson('/trail')).json()
   t.deepEqual(
-    items.map((item: {record: {subject: string; name: string}}) => [item.record.subject, item.record.name]),
-    [['Setting', 'ขนาดไฟล์แนบสูงสุด']],
+    items.map((item: {record: string}) => item.record),
+    ['ขนาดไฟล์แนบสูงสุด'],
   )
   const event = (await client.getJson(items[0].href)).json()
   t.true(event.facts.some((fact: {label: string}) => fact.label === 'ที่อยู่เครือข่าย (IP)'))
@@ -128,9 +129,12 @@ test('the administrator sees trail events for settings, but none for the departm
 
 test('the filter form is loaded separately, but is included when a filter value is invalid', async (t) => {
   const {client} = await open(t)
-  const {text} = await client.get('/trail?from=2027-01-05')
-  t.regex(text, /href="\/trail\/filters\?from/)
+  const {text} = await client.get('/trail?fromDay=2027-01-05')
+  t.regex(text, /href="\/trail\?fromDay[^"]*panel[^"]*filters/)
   t.notRegex(text, /name="type"/)
-  t.regex((await client.get('/trail/filters?from=2027-01-05')).text, /name="type".*name="from"[^>]*value="5\/1\/2570"/s)
-  t.regex((await client.get('/trail?from=never')).text, /name="from"[^>]*value="never"/)
+  t.regex(
+    (await client.get('/trail?panel=filters&fromDay=5/1/2570')).text,
+    /name="type".*name="fromDay"[^>]*value="5\/1\/2570"/s,
+  )
+  t.regex((await client.get('/trail?fromDay=never')).text, /name="fromDay"[^>]*value="never"/)
 })

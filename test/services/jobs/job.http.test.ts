@@ -59,10 +59,10 @@ test('the job list shows only the user’s own jobs, newest first, across pages'
   const ids: string[] = []
   for (let count = 0; count < 51; count++) ids.unshift(await scheduleJob(deps.db, {kind, accountId: asker.accountId}))
   const first = (await client.getJson('/jobs')).json()
-  const second = (await client.getJson(first.next)).json()
+  const second = (await client.getJson(first.pager.next)).json()
   const shown = [...first.items, ...second.items].map((item: {id: string}) => item.id)
   t.deepEqual(shown, ids)
-  t.is(second.next, null)
+  t.is(second.pager.next, null)
   t.is((await client.get('/jobs')).status, 200)
 })
 

@@ -81,12 +81,7 @@ async function listStatusAddresses(client: Client, path: string): Promise<string
 test('every status filter has a choice that lists the rows of all its other choices', async (t) => {
   for await (const {client, path} of openEveryList(t)) {
     const choices: Set<string>[] = []
-    // The results of all rules fill too many pages, so they are compared for one rule.
-    const narrowing = path.startsWith('/compliance/results')
-      ? {rule: (await readPage(client, path)).items[0].rule.id}
-      : {}
-    for (const href of await listStatusAddresses(client, path))
-      choices.push(new Set(await readAllRows(client, withQuery(href, narrowing))))
+    for (const href of await listStatusAddresses(client, path)) choices.push(new Set(await readAllRows(client, href)))
     const hasAll = choices.some((all) => choices.every((choice) => choice.isSubsetOf(all)))
     t.true(choices.length === 0 || hasAll, path)
   }

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
+import {rowText} from '../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../support/people.ts'
 
 test('any signed-in user can view the holidays, but adding one requires a role such as head of HR', async (t) => {
@@ -9,18 +10,15 @@ test('any signed-in user can view the holidays, but adding one requires a role s
   const head = await createTestPerson(deps, {roles: ['hr-head']})
   const client = await serve(t, deps)
   const seen = (await client.as(official.cookie).getJson('/settings/holidays')).json()
-  t.is(seen.year, 2570)
+  t.regex(seen.lead, /2570/)
   t.is(seen.warning.title, 'ตารางวันหยุดปี พ.ศ. 2570 ยังไม่ได้รับการยืนยัน')
-  t.false(seen.can.change)
+  t.is(seen.add, null)
   const fields = {day: '5 มี.ค. 2570', name: 'งานมุกดาหาร', reason: 'ประกาศจังหวัด'}
   t.is((await client.as(official.cookie).post('/settings/holidays', fields)).status, 403)
   const added = await client.as(head.cookie).post('/settings/holidays', fields)
   t.is(added.location, '/settings/holidays/2027-03-05')
   const {items} = (await client.as(official.cookie).getJson('/settings/holidays?year=2570')).json()
-  t.like(
-    items.find((item: {day: string}) => item.day === '2027-03-05'),
-    {source: 'office', weekday: 'วันศุกร์'},
-  )
+  t.regex(rowText(items.find((item: {day: string}) => item.day === '2027-03-05')), /วันศุกร์.*งานมุกดาหาร.*จังหวัดกำหนด/)
 })
 
 test('a holiday can be removed with a reason and then restored', async (t) => {

@@ -12,15 +12,7 @@ const main = (account: string, ...paths: string[]): ArrangedList[] =>
 const further = (account: string, ...paths: string[]) => paths.map((path) => ({account, path, isMain: false}))
 
 export const sortableListCases: ArrangedList[] = [
-  ...main('hr-head', '/compliance/results?outcome=breached', '/agreements', '/appraisal/scores'),
+  ...main('hr-head', '/agreements', '/appraisal/scores'),
   ...main('secretary', '/meetings', '/resolutions', '/resolutions/tasks'),
-  ...further('hr-head', '/compliance/rule-changes', '/settings/words'),
-  ...further(
-    'chief-auditor',
-    '/recorded-later',
-    '/recorded-later/mine',
-    '/recorded-later/comparisons',
-    '/compliance/exceptions',
-  ),
   ...further('unit-head', '/assignments'),
 ]

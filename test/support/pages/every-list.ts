@@ -3,6 +3,7 @@ import {modules} from '#app/modules.ts'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import type {List} from '#services/lists'
+import {fiscalYearOf} from '#thai'
 import type {Client} from '../app.ts'
 import {signedInClient} from '../people.ts'
 
@@ -17,16 +18,18 @@ const parentTables: Record<string, string> = {
   '/meetings': 'meeting',
   '/personnel/leave/totals': 'officialLeaveTotal.halfYearFrom',
   '/personnel/officials': 'official',
+  '/registers': 'register',
 }
 
 /** The accounts that see most are asked first. */
 const widestReaders = ['hr-head', 'chief-auditor', 'secretary', 'centre-head', 'admin', 'head-of-office']
 const accounts = [...new Set([...widestReaders, ...demoPeople.map(({account}) => account)])]
 
-async function listAddresses({db}: Deps, {path}: List): Promise<string[]> {
+async function listAddresses({db, clock}: Deps, {path}: List): Promise<string[]> {
   const [before = '', after] = path.split(/\/:\w+/)
   if (after === undefined) return [path]
   const [table, column = 'id'] = (parentTables[before]?.split('.') ?? []) as ['official'?, 'id'?]
+  if (!table && path.includes('/:year')) return [`${before}/${fiscalYearOf(clock.today())}${after}`]
   const ids = table && db.selectFrom(table).select(`${column} as id`).distinct().orderBy(column).limit(12)
   const rows = (await ids?.execute()) ?? []
   return rows.map(({id}) => `${before}/${id}${after}`)

@@ -382,6 +382,7 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'POST /decisions/:id/recall': 'everybody',
   'GET /decisions/:id/print': 'everybody',
   'GET /mandates': 'everybody',
+  'GET /mandates/export.xlsx': 'everybody',
   'POST /mandates': recordsMandates,
   'GET /mandates/new': recordsMandates,
   'GET /mandates/:id': 'everybody',
@@ -960,7 +961,6 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /changed-sources/:texts/:id': 'everybody',
   'POST /changed-sources/:texts/:id': 'everybody',
   'GET /trail/:id': 'everybody',
-  'GET /trail/filters': 'everybody',
   // Keep the download before the `/seals` page. The download creates the audit trail's first seal, which would
   // otherwise change the page while tests compare its responses.
   'GET /seals/newest.txt': readsSeals,

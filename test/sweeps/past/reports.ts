@@ -332,7 +332,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /audit/quality(/improvements)? /compliance((/exceptions|/results)(/export.xlsx)?)? /committees
     /damrongtham(/links|/permissions)? /decisions(/folder|/folder/print|/paper|/proposed)? /duties/late
     /duties/(items|items/export.xlsx|late/export.xlsx) /audit/quality/improvements/export.xlsx
-    /duties/privacy /indicators /integrity/(clocks|own) /meetings/offers /mandates /personnel/leave
+    /duties/privacy /indicators /integrity/(clocks|own) /meetings/offers /mandates(/export.xlsx)? /personnel/leave
     /personnel/(correction-requests|officials/duplicates|officials/probations/unstarted|salary-rounds/amendments)
     /personnel/liaison(/keying|/keying/differences)? /resolutions/tasks(/export.xlsx)?`),
   'An index of records of all years, each under the name by which it is found today.': anyOf(`

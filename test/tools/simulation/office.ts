@@ -166,7 +166,7 @@ export class SimulatedOffice {
 
   /** Returns the items from all pages of a list. */
   async items<Item = Link>(who: StoryActor, path: string): Promise<Item[]> {
-    const {items, next} = await this.read(who, path)
+    const {items, pager, next = pager?.next} = await this.read(who, path)
     return [...items, ...(next ? await this.items<Item>(who, next) : [])]
   }
 

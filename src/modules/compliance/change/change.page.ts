@@ -21,7 +21,7 @@ import type {RuleChangeTable} from './tables.ts'
 
 export const ruleChangesCrumbs = (t: Translate) => complianceCrumbs(t('ruleChange.many'), t, compliancePaths.changes)
 
-const tones = {
+export const ruleChangeTones = {
   draft: 'attention',
   proposed: 'info',
   approved: 'good',
@@ -30,13 +30,17 @@ const tones = {
   broken: 'attention',
 }
 
-export function ruleChangeBadge(deps: Deps, {id, state, kind}: RuleChangeTable, t: Translate) {
+export function getRuleChangeStatus(deps: Deps, {id, state, kind}: RuleChangeTable) {
   const isRevoked =
     state === 'approved' &&
     kind !== 'revoke' &&
     !withoutRevokedChanges(deps.officeLaw.changes).some((each) => each.id === id)
-  const name = currentRuleCatalogue(deps).broken.has(id) ? 'broken' : isRevoked ? 'revoked' : state
-  return {tone: tones[name], label: t(`ruleChange.state.${name}`)}
+  return currentRuleCatalogue(deps).broken.has(id) ? 'broken' : isRevoked ? 'revoked' : state
+}
+
+export function ruleChangeBadge(deps: Deps, change: RuleChangeTable, t: Translate) {
+  const name = getRuleChangeStatus(deps, change)
+  return {tone: ruleChangeTones[name], label: t(`ruleChange.state.${name}`)}
 }
 
 /** Loads one page of a change's impact, limited to the records whose results the user may see. */

@@ -1,18 +1,19 @@
-import {type Ability, canSome, type Deps} from '#core'
+import {canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {buildSubmitForApprovalForm, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice} from '#services/documents'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
-import {createRecordByIdLoader, formGroup, type Routes} from '#web'
-import {complianceCrumbs, compliancePaths} from '../addresses.ts'
+import {serveList} from '#services/lists'
+import {createRecordByIdLoader, formGroup, type Routes, show} from '#web'
+import {compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue} from '../catalogue.ts'
 import {addRuleRoutes} from './add.routes.ts'
 import {draftRuleChange, proposeRuleChange, scheduleImpactJob, withdrawRuleChange} from './change.actions.ts'
 import {changeReasonField} from './change.fields.ts'
-import {ruleChangeBadge, ruleChangePage, ruleChangesCrumbs} from './change.page.ts'
+import {ruleChangeList} from './change.list.ts'
+import {ruleChangePage, ruleChangesCrumbs} from './change.page.ts'
 import {ruleChangeApproval} from './change.paper.ts'
 import {listChangesOfRule, ruleChanges} from './change.store.ts'
-import {parseChangeSummary, ruleChangeApprovalKey, withoutRevokedChanges} from './change.ts'
+import {ruleChangeApprovalKey, withoutRevokedChanges} from './change.ts'
 import {editRuleRoutes} from './edit.routes.ts'
 import {rulesToReviewList} from './review.ts'
 import {buildRulesZip} from './rule-files.ts'
@@ -20,70 +21,21 @@ import {captureSubmittedForm} from './rule-ownership.ts'
 import type {RuleChangeTable} from './tables.ts'
 
 const changeRoute = compliancePaths.change(':id')
-const canReadChanges = (ability: Ability) => canSome(ability, 'read', 'RuleChange')
-const canEditChanges = (ability: Ability) => canSome(ability, 'edit', 'RuleChange')
-
-const changeList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: compliancePaths.changes,
-    messages: 'ruleChange',
-    lead: 'ruleChange.lead',
-    todo: 'ruleChange.todo',
-    exportEvent: {type: 'compliance.rule-changes.exported'},
-    head: 'compliance.rule.one',
-    allows: canReadChanges,
-    above: (t) => complianceCrumbs(t('compliance.rule.list.title'), t, compliancePaths.rules),
-    async items({ability, lang, t}, {offset, limit}) {
-      const rows = await ruleChanges.all(deps.db, ability).orderBy('id', 'desc').limit(limit).offset(offset).execute()
-      return rows.map((row) => ({
-        href: compliancePaths.change(row.id),
-        name: parseChangeSummary(row, lang).title,
-        under: t(`ruleChange.kind.${row.kind}`),
-        fromDay: row.fromDay,
-        badge: ruleChangeBadge(deps, row, t),
-      }))
-    },
-    columns: [
-      {
-        label: 'ruleChange.field.fromDay',
-        arranged: {name: 'fromDay'},
-        of: ({fromDay}) => fromDay,
-        isDay: true,
-        as: 'nowrap',
-      },
-      {
-        label: 'ruleChange.field.state',
-        arranged: {name: 'state'},
-        ranks: ['draft', 'proposed', 'approved', 'broken', 'revoked', 'withdrawn'].map(
-          (name) => `ruleChange.state.${name}`,
-        ),
-        of: ({badge}) => badge,
-      },
-    ],
-    perPage: 50,
-    add: {path: compliancePaths.change('new'), label: 'ruleChange.form.add.title', allows: canEditChanges},
-    place: ({ability, t}) => ({
-      otherAdd: canEditChanges(ability)
-        ? {label: t('ruleChange.form.import.title'), href: compliancePaths.change('import')}
-        : null,
-    }),
-  })
 
 export function ruleChangeRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, rulesToReviewList(deps))
-  listRoutes(router, deps, changeList(deps))
+  serveList(router, deps, rulesToReviewList)
+  serveList(router, deps, ruleChangeList)
   addRuleRoutes(router, deps)
   editRuleRoutes(router, deps)
   router.get(compliancePaths.change('rules.zip'), (ctx) => {
-    if (!canReadChanges(ctx.state.caller.ability)) throw notFound()
+    if (!canSome(ctx.state.caller.ability, 'read', 'RuleChange')) throw notFound()
     const changed = withoutRevokedChanges(deps.officeLaw.changes).map(({ruleId}) => ruleId)
     ctx.attachment('rules.zip')
     ctx.body = buildRulesZip([...currentRuleCatalogue(deps).rules.values()].filter(({id}) => changed.includes(id)))
   })
-  listRoutes(router, deps, {
-    path: changeRoute,
-    view: 'compliance/change/show',
-    page: async (ctx) => ruleChangePage(ctx, deps, await createRecordByIdLoader(deps, ruleChanges, 'read')(ctx)),
+  router.get(changeRoute, async (ctx) => {
+    const change = await createRecordByIdLoader(deps, ruleChanges, 'read')(ctx)
+    show(ctx, deps, 'compliance/change/show', await ruleChangePage(ctx, deps, change))
   })
   const form = formGroup<RuleChangeTable>(router, deps, {
     messages: 'ruleChange',

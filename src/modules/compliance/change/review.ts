@@ -1,7 +1,7 @@
 // The sections of the rule library that show which rules the office should review, and what the office has changed.
 import {can, canSome, type Deps} from '#core'
 import {type Rule, ruleAuthorities} from '#core/rules'
-import {defineSimpleListPage} from '#services/lists'
+import {defineList, translatedCodes} from '#services/lists'
 import {addDays} from '#thai'
 import {type Ctx, callout, type PageViewerContext, translatorFor} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
@@ -45,25 +45,40 @@ const listRulesToReview = (deps: Deps) =>
     }),
   )
 
-export const rulesToReviewList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: compliancePaths.toRead,
-    messages: 'ruleChange.toRead',
-    lead: 'ruleChange.toRead.lead',
-    head: 'compliance.rule.one',
-    allows: () => true,
-    above: (t) => complianceCrumbs(t('compliance.rule.list.title'), t, compliancePaths.rules),
-    items: async ({lang, t}) =>
-      listRulesToReview(deps).map(({rule: {id, title, citation}, authority, why}) => ({
-        ...{id, href: compliancePaths.rule(id), name: title[lang], under: t(`compliance.authority.${authority}`), why},
-        whyWords: t(why === 'unconfirmed' ? `rules.certainty.${citation.certainty}` : `ruleChange.toRead.${why}`),
-        reviewBy: citation.reviewBy,
-      })),
+export const rulesToReviewList = defineList<ReturnType<typeof listRulesToReview>[number]>({
+  path: compliancePaths.toRead,
+  title: 'ruleChange.toRead.many',
+  allows: () => true,
+  isGrouped: false,
+  exports: false,
+  open: ({deps, lang, t}) => ({
     columns: [
-      {label: 'ruleChange.toRead.why', of: ({whyWords}) => whyWords},
-      {label: 'ruleChange.field.reviewBy', of: ({reviewBy}) => reviewBy, isDay: true, as: 'nowrap'},
+      {name: 'name', label: t('compliance.rule.one'), value: ({rule}) => rule.title[lang], sortOnly: true},
+      {
+        name: 'authority',
+        label: t('compliance.source'),
+        value: (row) => row.authority,
+        ...translatedCodes(ruleAuthorities, 'compliance.authority', t),
+        under: 'name',
+      },
+      {
+        name: 'why',
+        label: t('ruleChange.toRead.why'),
+        value: ({rule, why}) =>
+          t(why === 'unconfirmed' ? `rules.certainty.${rule.citation.certainty}` : `ruleChange.toRead.${why}`),
+      },
+      {name: 'reviewBy', label: t('ruleChange.field.reviewBy'), kind: 'day', value: ({rule}) => rule.citation.reviewBy},
     ],
-  })
+    readAll: () => listRulesToReview(deps),
+    href: ({rule}) => compliancePaths.rule(rule.id),
+    search: {},
+    page: () => ({
+      above: complianceCrumbs(t('compliance.rule.list.title'), t, compliancePaths.rules),
+      lead: t('ruleChange.toRead.lead'),
+      empty: {why: t('ruleChange.toRead.none')},
+    }),
+  }),
+})
 
 /**
  * Some compliance rules are based on documents of which only the office has a copy. Maps each such document to a

@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
 import {buildSubmitForApprovalForm, decisionPath} from '#services/approvals'
 import {listFileViews} from '#services/files'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {
   buildScanOptions,
   commonPaperRecordFields,
@@ -23,8 +23,8 @@ import {
   findRecordsBeginDate,
 } from './before-records.actions.ts'
 import {assertCanRequestException, endException, recordPaperException, requestException} from './exception.actions.ts'
+import {exceptionList} from './exception.list.ts'
 import {exceptionApproval} from './exception.paper.ts'
-import {defineRuleExceptionListPage} from './exception-list.ts'
 import {assignResult, type FollowUpAccess, recordResultExplanation, requireResultAccess} from './follow-up.actions.ts'
 import {listAssignableAccounts, listFollowUpExceptions} from './follow-up.store.ts'
 import {followUpSubject, isExceptionPending, ruleExceptionApprovalKindName} from './follow-up.ts'
@@ -53,7 +53,7 @@ const problemIf = (isWrong: unknown, name: string, key: string): Problem[] =>
   isWrong ? [buildFieldError(name, `resultFollowUp.problem.${key}`)] : []
 
 export const followUpRoutes: PageRouteRegistrar = (router, deps) => {
-  listRoutes(router, deps, defineRuleExceptionListPage(deps))
+  serveList(router, deps, exceptionList)
   const {db, clock} = deps
   const notAhead = (name: string, day?: Day | null) => problemIf(day && day > clock.today(), name, 'notYet')
   const lead = ({result, ruleTitle}: FollowUpFormData) => ({record: result.label, rule: ruleTitle})

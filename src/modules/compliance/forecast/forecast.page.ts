@@ -1,16 +1,18 @@
 import type {Deps} from '#core'
-import {toDisplayedOutcome} from '#core/rules/engine'
 import {addDays, type Day, daysBetween} from '#thai'
-import {compliancePaths} from '../addresses.ts'
-import {
-  canSeeRuleValues,
-  formatBreachTitle,
-  formatUnconfirmedRuleWarning,
-  type ResultViewContext,
-  resultRecordHref,
-} from '../result-view.ts'
+import type {DayRange} from '../day-choice.ts'
+import {canSeeRuleValues, type ResultViewContext} from '../result-view.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {countForecastByRule, listStoredForecast} from './forecast.store.ts'
+import {defaultForecastDays, maxForecastDays} from './forecast.ts'
+
+export const forecastDateRange = (today: Day): DayRange => ({
+  name: 'until',
+  label: 'forecast.field.until',
+  usual: addDays(today, defaultForecastDays),
+  first: addDays(today, 1),
+  last: addDays(today, maxForecastDays),
+})
 
 /**
  * Lists the predicted compliance breaches that the user may see. The user must also have access to the values that the
@@ -41,20 +43,4 @@ export function countForecastByWeek(rows: readonly Row[], today: Day, until: Day
     day: addDays(today, 1 + 7 * at),
     count: weeks.get(at)?.length ?? 0,
   }))
-}
-
-export function buildForecastListItem(reading: ResultViewContext, row: Row) {
-  const {rule, subject, subjectId, label, breachedOn, unitName} = row
-  return {
-    rule: rule.id,
-    ...{subject, subjectId, breachedOn, label, unitName},
-    href: row.resultId
-      ? compliancePaths.result(row.resultId)
-      : (resultRecordHref(reading, row) ?? compliancePaths.rule(rule.id)),
-    outcomeName: toDisplayedOutcome('breached', row.missed),
-    title: rule.title[reading.lang],
-    heading: formatBreachTitle(rule, reading),
-    remedy: rule.remedy[reading.lang],
-    doubt: formatUnconfirmedRuleWarning(rule, reading.t),
-  }
 }

@@ -4,9 +4,18 @@
 import {canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {scheduleJob} from '#services/jobs'
-import {listRoutes} from '#services/lists'
 import {addDays, addYears, type Day} from '#thai'
-import {buildPager, type Ctx, field, formGroup, parseQueryParams, type Routes, readPageOffset, withQuery} from '#web'
+import {
+  buildPager,
+  type Ctx,
+  field,
+  formGroup,
+  parseQueryParams,
+  type Routes,
+  readPageOffset,
+  show,
+  withQuery,
+} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {loadCheckState} from '../check.store.ts'
@@ -32,24 +41,20 @@ const lookBackDateRange = (today: Day): DayRange => ({
 const canRunCheck = ({state}: Ctx) => canSome(state.caller.ability, 'run', 'Check')
 
 export function lookBackRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: compliancePaths.lookBack,
-    view: 'compliance/look-back/show',
-    async page(ctx) {
-      const reading = buildResultViewContext(deps, ctx.state.caller.ability, ctx.state.lang)
-      const {day, form} = readDateQueryAndBuildForm(ctx, lookBackDateRange(deps.clock.today()))
-      const title = reading.t('lookBack.title')
-      const page = {
-        title,
-        crumbs: complianceCrumbs(title, reading.t),
-        path: compliancePaths.lookBack,
-        asOf: day,
-        form,
-        mayCheck: canRunCheck(ctx),
-      }
-      const results = day ? await loadLookBackResults(ctx, deps, reading, day) : {}
-      return {...page, ...results}
-    },
+  router.get(compliancePaths.lookBack, async (ctx) => {
+    const reading = buildResultViewContext(deps, ctx.state.caller.ability, ctx.state.lang)
+    const {day, form} = readDateQueryAndBuildForm(ctx, lookBackDateRange(deps.clock.today()))
+    const title = reading.t('lookBack.title')
+    const page = {
+      title,
+      crumbs: complianceCrumbs(title, reading.t),
+      path: compliancePaths.lookBack,
+      asOf: day,
+      form,
+      mayCheck: canRunCheck(ctx),
+    }
+    const results = day ? await loadLookBackResults(ctx, deps, reading, day) : {}
+    show(ctx, deps, 'compliance/look-back/show', {...page, ...results})
   })
   formGroup(router, deps, {messages: 'lookBack'})('check', {
     postTo: compliancePaths.lookBack,

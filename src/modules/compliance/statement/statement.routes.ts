@@ -4,6 +4,7 @@ import {type Deps, translator} from '#core'
 import {findExpectedSigner, offerRequestSigners} from '#services/approvals'
 import {showDocument, showDraftDocument, showIssuedDocument} from '#services/documents'
 import {loadTimeline, toHistoryViewModel} from '#services/history'
+import {serveList} from '#services/lists'
 import {listChangedSourceNotes} from '#services/proposed-texts'
 import {readSetting} from '#services/settings'
 import {
@@ -25,8 +26,7 @@ import {
   statementDocumentType,
   statementSubject,
 } from './edition.ts'
-import {requireComplianceYear} from './figures.ts'
-import {removedBreachesPage} from './removed.page.ts'
+import {removedBreachList} from './removed.list.ts'
 import {buildSecretAnnex} from './secret-annex.ts'
 import {
   buildPrintedStatement,
@@ -44,15 +44,7 @@ export const statementRoutes: PageRouteRegistrar = (router, deps) => {
   const load = createRecordByIdLoader(deps, statementEditions, 'read')
   router.get('/compliance/years/:year/statement/print', (ctx) => printYear(ctx, deps))
   router.get('/compliance/years/:year/statement.xlsx', (ctx) => exportYearStatement(ctx, deps))
-  router.get('/compliance/years/:year/removed', async (ctx) => {
-    const period = await requireComplianceYear(deps, deps.db, ctx.params.year)
-    show(
-      ctx,
-      deps,
-      'compliance/statement/removed',
-      await removedBreachesPage(deps, getPageViewerContext(ctx, deps), period),
-    )
-  })
+  serveList(router, deps, removedBreachList)
   router.get(editionRoute, async (ctx) => {
     const row = await load(ctx)
     show(ctx, deps, 'compliance/statement/show', {

@@ -60,7 +60,15 @@ const maxExtractEvents = 20_000
 async function buildTrailExtract(deps: Deps, {actor, ability}: Pick<Caller, 'actor' | 'ability'>, from: Day, to: Day) {
   const t = translator('th')
   const reached = (await loadReadableRecordSets(deps, ability)).filter(({subject}) => subjects.has(subject))
-  const filter = toEventFilter({from, to, subject: null, id: null, type: null, account: null, who: null})
+  const filter = toEventFilter({
+    fromDay: from,
+    toDay: to,
+    subject: null,
+    id: null,
+    type: null,
+    account: null,
+    who: null,
+  })
   const events = await listReadableEvents(deps.db, {actor, ability}, reached, filter, null, maxExtractEvents + 1)
   if (events.length === 0) throw invalidField('from', 'dataBreach.problem.noEvents')
   if (events.length > maxExtractEvents)

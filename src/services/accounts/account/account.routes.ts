@@ -1,20 +1,8 @@
-import {type Action, can, type Deps, roles} from '#core'
+import {type Action, can, type Deps} from '#core'
 import {forbidden, newId, orNotFound} from '#lib'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {cleanText} from '#thai'
-import {
-  type Ctx,
-  type FormState,
-  formGroup,
-  formModel,
-  idParam,
-  pageHead,
-  parseQueryParams,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {choiceFilter, readFilters} from '#web/fields'
+import {type Ctx, type FormState, formGroup, formModel, idParam, pageHead, type Routes, show, translatorFor} from '#web'
 import {buildAccountFormView, buildRefusalNotice} from '../form-page.ts'
 import {type CreatedPasswordLink, createPasswordLink} from '../link/account-link.actions.ts'
 import {createdPasswordLinkPage} from '../link/account-link.page.ts'
@@ -27,23 +15,13 @@ import {
   buildRoleRemovalWidgets,
   newAccountFields,
 } from './account.fields.ts'
+import {accountList} from './account.list.ts'
 import {accountCrumbs, accountPage} from './account.page.ts'
 import {type Account, findVisibleAccount} from './account.store.ts'
-import {accountSearchSchema, accountStates} from './account.ts'
-import {accountsPage} from './account-list.page.ts'
 
 /** The administrator's pages of accounts. */
 export function accountRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: '/accounts',
-    view: 'accounts/account/index',
-    async page(ctx) {
-      assertAccountAdministrator(ctx)
-      const filters = readFilters(ctx.query, {state: choiceFilter(accountStates), role: choiceFilter(roles)})
-      const search = accountSearchSchema.parse({...parseQueryParams(ctx), ...filters})
-      return accountsPage(ctx, deps, search)
-    },
-  })
+  serveList(router, deps, accountList)
   router.get('/accounts/:id', async (ctx) => {
     if (isOwnAccountRequest(ctx)) return ctx.redirect('/account')
     assertAccountAdministrator(ctx)

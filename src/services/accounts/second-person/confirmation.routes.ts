@@ -1,38 +1,25 @@
-import {can, canSome, type Deps} from '#core'
+import {can, type Deps} from '#core'
 import {forbidden, newId, orNotFound} from '#lib'
-import {listRoutes} from '#services/lists'
-import {type Ctx, fact, formGroup, formModel, idParam, pageHead, type Routes, show, translatorFor} from '#web'
+import {serveList} from '#services/lists'
+import {type Ctx, fact, formGroup, formModel, idParam, type Routes, show, translatorFor} from '#web'
 import {reasonField} from '../account/account.fields.ts'
 import {accountById, accountNames} from '../account/account.store.ts'
 import {buildAccountFormView} from '../form-page.ts'
-import {invitationConfirmationPath} from '../invitation/invitation.ts'
-import {listWaitingInvitations} from '../invitation/waiting-invitations.ts'
 import {confirmPasswordLink, rejectPasswordLink} from '../link/account-link.actions.ts'
-import {listPasswordLinksToConfirm, loadPasswordLink} from '../link/account-link.store.ts'
+import {loadPasswordLink} from '../link/account-link.store.ts'
 import {passwordLinkState} from '../link/account-link.ts'
-import {factorResetPath} from '../mfa/mfa.ts'
-import {listFactorResetsToConfirm} from '../mfa/reset.store.ts'
 import {personById} from '../official/person.store.ts'
-import {buildGrantRows, formatActorName} from '../role-grant/role-grant.page.ts'
-import {listRoleGrantsToConfirm, loadRolesByAccount} from '../role-grant/role-grant.store.ts'
+import {formatActorName} from '../role-grant/role-grant.page.ts'
+import {loadRolesByAccount} from '../role-grant/role-grant.store.ts'
 import type {AccountLinkTable} from '../tables.ts'
-
-const confirmationsPath = '/accounts/confirmations'
+import {confirmationList} from './confirmation.list.ts'
 
 /**
  * Registers the list of everything that awaits a second person's confirmation, and the pages for confirming or
  * rejecting a privileged account's password setup link. Role grants are decided in `roleGrantRoutes`.
  */
 export function confirmationRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: confirmationsPath,
-    view: 'accounts/confirmation/index',
-    async page(ctx) {
-      if (!canSome(ctx.state.caller.ability, 'confirm', 'RoleGrant')) throw forbidden()
-      const hasInvitations = (await listWaitingInvitations(deps, ctx.state.caller.ability)).length > 0
-      return {...(await confirmationsPage(ctx, deps)), invitations: hasInvitations ? invitationConfirmationPath : null}
-    },
-  })
+  serveList(router, deps, confirmationList)
   router.get('/accounts/links/:id', async (ctx) => {
     const link = await loadRequestedLink(ctx, deps)
     assertCanConfirmLink(ctx, link)
@@ -42,7 +29,7 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
     messages: 'identity.link',
     flashOf: (name) => `identity.link.said.${name}`,
     load: (ctx) => loadRequestedLink(ctx, deps),
-    back: () => confirmationsPath,
+    back: () => confirmationList.path,
   })
   form('confirmed', {
     postTo: '/accounts/links/:id/confirmation',
@@ -90,63 +77,6 @@ async function loadRequestedLink(ctx: Ctx, deps: Deps) {
  */
 function assertCanConfirmLink(ctx: Ctx, link: AccountLinkTable): void {
   if (!can(ctx.state.caller.ability, 'confirm', 'AccountLink', link)) throw forbidden()
-}
-
-/**
- * Builds `GET /accounts/confirmations`: the role grants, password setup links and second-factor resets that await the
- * caller's confirmation, oldest first.
- */
-async function confirmationsPage(ctx: Ctx, deps: Deps) {
-  const {db, clock} = deps
-  const {ability} = ctx.state.caller
-  const t = translatorFor(ctx)
-  const grants = await buildGrantRows(
-    deps,
-    ability,
-    await listRoleGrantsToConfirm(db, ability, clock.today()),
-    ctx.state.lang,
-  )
-  const links = await listPasswordLinksToConfirm(db, ability, clock)
-  const resets = await listFactorResetsToConfirm(db, ability, clock)
-  const names = await accountNames(
-    db,
-    [...links, ...resets].flatMap(({accountId, createdBy}) => [accountId, createdBy]),
-  )
-  const items = [
-    ...grants.map((grant) => ({
-      kind: 'grant',
-      href: grant.href,
-      what: t('identity.grant.sentence', {role: grant.role, name: grant.account ?? ''}),
-      where: grant.where,
-      by: grant.grantedBy,
-      at: grant.grantedAt,
-    })),
-    ...links.map((link) => ({
-      kind: 'link',
-      href: `/accounts/links/${link.id}`,
-      what: t('identity.link.sentence', {name: formatActorName(names, link.accountId, t)}),
-      where: null,
-      by: formatActorName(names, link.createdBy, t),
-      at: link.createdAt,
-    })),
-    ...resets.map((reset) => ({
-      kind: 'factor-reset',
-      href: factorResetPath(reset.id),
-      what: t('factor.reset.sentence', {name: formatActorName(names, reset.accountId, t)}),
-      where: null,
-      by: formatActorName(names, reset.createdBy, t),
-      at: reset.createdAt,
-    })),
-  ].sort((a, b) => (a.at < b.at ? -1 : 1))
-  return {
-    ...pageHead(t('identity.confirmation.many')),
-    lead: t('identity.confirmation.lead'),
-    items,
-    next: null,
-    total: items.length,
-    empty: {why: t('identity.confirmation.none'), todo: null, action: null},
-    can: {confirm: canSome(ability, 'confirm', 'RoleGrant')},
-  }
 }
 
 /** Builds `GET /accounts/links/:id`, which shows whose password the link resets and who created the link. */

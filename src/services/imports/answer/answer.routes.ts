@@ -1,13 +1,12 @@
 // Pages to view, change and delete an office's saved choices about what imported values and column headings mean.
-import {canSome, type Deps} from '#core'
-import {forbidden, invalidField, orNotFound, readJson} from '#lib'
+import type {Deps} from '#core'
+import {invalidField, orNotFound, readJson} from '#lib'
 import {buildTranslatedAnswerChoices, type ImportAnswerChoice} from '#lib/tables'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
-import {compareThaiText} from '#thai'
+import {serveList} from '#services/lists'
 import {field, formGroup, type Routes} from '#web'
 import {requiredText} from '#web/fields'
+import {importAnswerList} from './answer.list.ts'
 import {
-  formatImportAnswer,
   type ImportAnswerTable,
   importAnswerPath,
   importAnswersPath,
@@ -22,7 +21,7 @@ const choicesOf = ({choices}: ImportAnswerTable): ImportAnswerChoice[] => [
 ]
 
 export function importAnswerRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, answerList(deps))
+  serveList(router, deps, importAnswerList)
   formGroup(router, deps, {
     messages: 'table',
     above: (_, t) => [{label: t('table.answer.many'), href: importAnswersPath}],
@@ -46,38 +45,3 @@ export function importAnswerRoutes(router: Routes, deps: Deps): void {
     flash: (answer) => `table.answer.${answer === forget ? 'forgotten' : 'saved'}`,
   })
 }
-
-const answerList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: importAnswersPath,
-    messages: 'table.answer',
-    lead: 'table.answer.lead',
-    todo: 'table.answer.noneTodo',
-    allows(ability) {
-      if (!canSome(ability, 'read', 'TableAnswer')) throw forbidden()
-      return true
-    },
-    async items({ability, lang, t}) {
-      const rows = await savedImportAnswers.all(deps.db, ability).execute()
-      const units = deps.modules.map(({records}) => records?.Unit).find(Boolean)
-      const unitIds = [...new Set(rows.flatMap(({unitId}) => unitId ?? []))]
-      const offices = unitIds.length > 0 ? await units?.names?.(deps.db, unitIds, lang) : undefined
-      return rows
-        .sort((one, other) => compareThaiText(one.written, other.written))
-        .map((row) => ({
-          href: importAnswerPath(row.id),
-          name: row.written,
-          under: row.heading ?? t('table.answer.isHeading'),
-          means: formatImportAnswer(row, t),
-          office: offices?.get(row.unitId ?? '') ?? null,
-          by: row.recordedByName,
-        }))
-    },
-    head: 'table.field.written',
-    exportEvent: {type: 'table.answers.exported'},
-    columns: [
-      {label: 'table.field.answer', arranged: {name: 'answer', sortOnly: true}, of: ({means}) => means},
-      {label: 'table.answer.office', arranged: {name: 'office'}, of: ({office}) => office},
-      {label: 'table.answer.by', arranged: {name: 'by'}, of: ({by}) => by},
-    ],
-  })

@@ -1,10 +1,8 @@
 // Routes that list the user's uploaded tables and accept answers to the import questions.
-import {decodeTime} from 'ulid'
 import {type Deps, transact} from '#core'
 import {conflict, invalid, orNotFound} from '#lib'
-import {type ImportQuestion, listUnansweredImportQuestions} from '#lib/tables'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
-import {formatInstant} from '#thai'
+import type {ImportQuestion} from '#lib/tables'
+import {serveList} from '#services/lists'
 import {
   type Ctx,
   callout,
@@ -16,13 +14,12 @@ import {
   translatorFor,
 } from '#web'
 import {applyImportAnswers, loadImportHandler} from './upload.actions.ts'
+import {uploadList} from './upload.list.ts'
 import {buildImportPanel, questionFieldName} from './upload.page.ts'
-import {decryptUpload, type UploadedTable, uploadedTablePath, uploadedTables, uploadedTablesPath} from './upload.ts'
-
-const maxListedUploads = 50
+import {decryptUpload, type UploadedTable, uploadedTablePath, uploadedTables} from './upload.ts'
 
 export function tableUploadRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, uploadList(deps))
+  serveList(router, deps, uploadList)
   // The form declares no fields, because the questions differ for each table. `buildImportPanel` shows them and
   // `parseChangedAnswers` reads them.
   const form = formGroup(router, deps, {messages: 'table', load: (ctx) => loadRequestedUpload(ctx, deps)})
@@ -43,31 +40,6 @@ export function tableUploadRoutes(router: Routes, deps: Deps): void {
     },
   })
 }
-
-const uploadList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: uploadedTablesPath,
-    messages: 'table.sent',
-    allows: () => true,
-    async items({ability, lang, t}) {
-      const rows = await uploadedTables.all(deps.db, ability).orderBy('id', 'desc').limit(maxListedUploads).execute()
-      return rows
-        .flatMap((row) => decryptUpload(deps.keys, row) ?? [])
-        .map(({id, name, location, reading}) => ({
-          href: location ?? uploadedTablePath(id),
-          name,
-          under: [
-            formatInstant(new Date(decodeTime(id)).toISOString(), lang),
-            reading?.problems[0] && t('table.unread'),
-          ]
-            .filter(Boolean)
-            .join(' · '),
-          questions: reading ? listUnansweredImportQuestions(reading).length : 0,
-        }))
-    },
-    columns: [{label: 'table.sent.open', of: ({questions}) => String(questions), as: 'number'}],
-    place: ({t}) => ({lead: t('table.sent.lead')}),
-  })
 
 async function loadRequestedUpload(ctx: Ctx, deps: Deps): Promise<UploadedTable> {
   const row = await uploadedTables.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))

@@ -23,6 +23,8 @@ export type VisibleScanComparison = Awaited<ReturnType<typeof filterVisibleCompa
 
 const tones = {waiting: 'attention', confirmed: 'good', rejected: 'attention', withdrawn: 'neutral'} as const
 
+export const comparisonStates = Object.keys(tones)
+
 export const scanComparisonStatusBadge = ({state}: ComparisonTable, t: Translate) => ({
   tone: tones[state],
   label: t(`paperComparison.state.${state}`),

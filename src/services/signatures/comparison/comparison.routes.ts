@@ -1,54 +1,14 @@
 import {type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {fileById, sendFile} from '#services/files'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {type Ctx, field, formGroup, getCallerWithSubmissionId, type Routes, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {closeScanComparison, confirmScanComparison} from './comparison.actions.ts'
-import {
-  comparisonPage,
-  listComparisonScanIds,
-  scanComparisonStatusBadge,
-  type VisibleScanComparison,
-} from './comparison.page.ts'
+import {comparisonList} from './comparison.list.ts'
+import {comparisonPage, listComparisonScanIds, type VisibleScanComparison} from './comparison.page.ts'
 import {filterVisibleComparisons, loadFormAwaitingComparison, selectPaperComparisons} from './comparison.store.ts'
 import {comparisonPath, scanComparisonsPath} from './comparison.ts'
-
-const comparisonList = (deps: Deps) =>
-  defineSimpleListPage(deps, {
-    path: scanComparisonsPath,
-    messages: 'paperComparison',
-    lead: 'paperComparison.lead',
-    allows: () => true,
-    async items({t}, {offset, limit}, {state}) {
-      const rows = await filterVisibleComparisons(deps, state.caller, await selectPaperComparisons(deps.db).execute())
-      rows.sort((one, other) => Number(other.state === 'waiting') - Number(one.state === 'waiting'))
-      return rows.slice(offset, offset + limit).map((row) => {
-        const {id, label, signer, doneOn, recordedByName: recordedBy} = row
-        return {
-          href: comparisonPath(id),
-          name: t(label),
-          signer,
-          doneOn,
-          recordedBy,
-          badge: scanComparisonStatusBadge(row, t),
-        }
-      })
-    },
-    columns: [
-      {label: 'paperRecord.field.signer', arranged: {name: 'signer'}, of: (it) => it.signer},
-      {label: 'paperRecord.field.doneOn', arranged: {name: 'doneOn'}, of: (it) => it.doneOn, isDay: true, as: 'nowrap'},
-      {label: 'paperRecord.column.recordedBy', arranged: {name: 'recordedBy'}, of: (it) => it.recordedBy},
-      {
-        label: 'alert.column.state',
-        arranged: {name: 'state'},
-        ranks: ['waiting', 'confirmed', 'rejected', 'withdrawn'].map((name) => `paperComparison.state.${name}`),
-        of: (it) => it.badge,
-      },
-    ],
-    perPage: 50,
-    exportEvent: {type: 'paper.comparisons.exported'},
-  })
 
 /**
  * Loads the scan comparison whose id is in the URL. `part` names the kind of access that the user needs, such as
@@ -68,7 +28,7 @@ async function loadComparison(
 }
 
 export function comparisonRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, comparisonList(deps))
+  serveList(router, deps, comparisonList)
   const one = comparisonPath(':id')
   router.get(`${one}/files/:file`, async (ctx) => {
     const form = await loadFormAwaitingComparison(deps, (await loadComparison(ctx, deps, 'seesScans')).id)

@@ -249,7 +249,7 @@ test('entering a plan approval from long ago requires the user to confirm the da
   const earlier = {...foundation, earlierBy: 'other', earlierLetter: 'ท 1', confirmed: 'none'}
   t.is((await chief.client.post(`${plan}/foundation`, {...earlier, earlierOn: '4 ม.ค. 2569'})).status, 409)
   await postAndAssertAccepted(t, chief, `${plan}/foundation`, {...earlier, earlierOn: '4 ม.ค. 2570'})
-  t.like((await readPageJson(chief, '/recorded-later')).items, [{href: plan, cells: {2: {text: '11'}}}])
+  t.like((await readPageJson(chief, '/recorded-later')).items, [{href: plan, days: 11}])
 })
 
 test('a plan item whose agency was merged is flagged, and must be changed before the plan is submitted', async (t) => {

@@ -2,7 +2,7 @@ import {buffer} from 'node:stream/consumers'
 import test from 'ava'
 import {fromBufferPromise} from 'yauzl'
 import {modules} from '#app/modules.ts'
-import {transact} from '#core'
+import {transact, translator} from '#core'
 import {readOneRule, requireCatalogueRule, runRuleCases} from '#core/rules/engine'
 import {
   calculateBreachForecast,
@@ -121,19 +121,20 @@ test('invalid values, a second open change and an overlap are rejected; a draft 
 test('a rule confirmed against its legal source leaves the review list until its next review is due or a release changes the rule', async (t) => {
   const {deps, as, model, send, save, approve} = await setUpComplianceOffice(t)
   const auditor = await as({roles: ['chief-auditor']})
-  const toRead = async (): Promise<{id: string; why: string}[]> => (await model('/compliance/rules/to-read')).items
+  const toRead = async (): Promise<{href: string; why: string}[]> =>
+    (await model('/compliance/rules/to-read?print=all')).items
   const id = 'comptroller-general/annual-plan-from-risk-assessment'
   const path = `/compliance/rules/${id}`
-  const why = async () => (await toRead()).find((each) => each.id === id)?.why
-  t.regex((await toRead())[0]?.id ?? '', /^comptroller-general/)
-  t.is(await why(), 'unconfirmed')
+  const why = async () => (await toRead()).find((each) => each.href === path)?.why
+  t.regex((await toRead())[0]?.href ?? '', /rules\/comptroller-general/)
+  t.is(await why(), translator('th')('rules.certainty.recalled'))
   for (const wrong of [{readOn: '16/1/2570'}, {reviewBy: '15/1/2570'}] as object[])
     t.is((await send(`${path}/confirmation`, {clause: 'ข้อทดสอบ', ...wrong}, auditor)).status, 422)
   await approve(await save(`${path}/confirmation`, {clause: 'ข้อทดสอบ'}, auditor), auditor)
   t.like((await model(path)).citation, {certainty: 'confirmed-office', clause: 'ข้อทดสอบ', unsure: false})
   t.is(await why(), undefined)
   await approve(await save(`${path}/confirmation`, {reviewBy: '1/2/2570'}, auditor), auditor)
-  t.is(await why(), 'due')
+  t.is(await why(), translator('th')('ruleChange.toRead.due'))
   await approve(await save(`${path}/confirmation`, {clause: 'ข้อใหม่', fromDay: '1/3/2570'}, auditor), auditor)
   t.is((await model(path)).citation.clause, 'ข้อทดสอบ')
   await refreshOfficeRuleChanges(depsWithToday(deps, '2027-03-01'))
@@ -142,7 +143,7 @@ test('a rule confirmed against its legal source leaves the review list until its
     ...change,
     shippedFingerprint: 'an earlier release',
   }))
-  t.is(await why(), 'shippedChanged')
+  t.is(await why(), translator('th')('ruleChange.toRead.shippedChanged'))
   t.like(await model(path), {
     citation: {certainty: requireCatalogueRule(shipped, id).citation.certainty},
     warning: {tone: 'attention'},
@@ -179,7 +180,7 @@ test('a rule created from a template must pass its test cases, and is then check
   await approve(change)
   const {ruleId} = await model(change)
   t.like((await model(`/compliance/results?rule=${ruleId}`)).items, [
-    {outcome: 'due', dueOn: '2027-01-17', rule: {title: within.title}},
+    {outcome: 'ยังไม่ครบกำหนด', dueOn: '2027-01-17', heading: within.title},
   ])
   t.like(await calculateBreachForecast(deps, '2027-01-19'), [{ruleId, breachedOn: '2027-01-18', missed: null}])
   t.true((await hr.get('/search?q=หนังสือทดสอบ')).text.includes(ruleId))

@@ -9,6 +9,7 @@ import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 import {setUpAuditInFieldwork} from '../../../support/modules/audit/findings.ts'
+import {readListedResults, type ShownResult} from '../../../support/modules/compliance/results.ts'
 import {readStatementWorkbook} from '../../../support/modules/compliance/statement.ts'
 import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {describeChangedPages, snapshotAllPages} from '../../../support/modules/integrity/traces.ts'
@@ -16,6 +17,7 @@ import {confirmAsSecondPerson} from '../../../support/modules/personnel/comparis
 import {loadModuleResponsibilities} from '../../../support/modules/personnel/leaving.ts'
 import {findTablesContaining} from '../../../support/modules/privacy/remains.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {rowText} from '../../../support/pages/list-rows.ts'
 import {callerForTestAccount, createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {listTodayRows} from '../../../support/services/tasks.ts'
@@ -106,7 +108,7 @@ test('only responsible staff and leaders can assign a result, and only to someon
   t.deepEqual(listInvalidFields(wrong), ['assigneeId', 'assignedOn', 'dueOn'])
   t.is((await send(governor, {assigneeName: 'นางคลัง จังหวัด'})).status, 200)
   t.is((await send(head, {assigneeName: 'นายมา ทีหลัง'})).status, 409)
-  t.is((await read(head, '/compliance/results')).items[0].assignee, 'นางคลัง จังหวัด')
+  t.regex(rowText((await read(head, '/compliance/results')).items[0]), /นางคลัง จังหวัด/)
 })
 
 test('the assignee’s report is visible only to the result’s readers and does not remove the breach', async (t) => {
@@ -220,8 +222,8 @@ test('work on a breach in a confidential case is hidden from outsiders and left 
   const {total} = await readStatementWorkbook(head, `${statement}.xlsx`)
   const {id} = await docket()
   await runJobs(deps)
-  const {items} = await read(both, '/compliance/results?outcome=breached')
-  const result = items.find(({record}: {record: {id: string}}) => record.id === id)
+  const items = await readListedResults(both, '/compliance/results?outcome=breached')
+  const result = items.find(({record}) => record.id === id) as ShownResult
   const more = ['/recorded-later', register, '/compliance/results?excepted=yes']
   const before = await snapshotAllPages(outsiders, more)
   await head.post(`${result.href}/assignment`, {assigneeId: officer.accountId, assignedOn: '2027-01-04'})
@@ -272,7 +274,14 @@ test('an auditor combines many breaches into one draft finding, which the staff 
   const keeper = nobody.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   for (const surname of ['หนึ่ง', 'สอง']) await insertCompliantOfficial(deps, agency, {surname, retiresOn: '2060-10-01'})
   await runComplianceCheck(deps, {full: true})
-  const {makeFinding, items} = await read(chief, `/compliance/results?outcome=breached&rule=${retirement}`)
+  const breaches = `/compliance/results?outcome=breached&rule=${retirement}`
+  const {links, items} = await read(chief, breaches)
+  const makeFinding = links.at(-1).href
+  t.like(
+    (await read(chief, `${breaches}&is.agency=${agency}`)).links,
+    {length: 1},
+    'a finding would ignore that filter',
+  )
   const input = {engagementId, title: 'วันเกษียณผิด', severity: 'สูง', ids: [items[0].id, items[1].id]}
   t.is((await keeper.postJson(makeFinding, input)).status, 403)
   t.deepEqual(listInvalidFields(await chief.postJson(makeFinding, {...input, engagementId: agency})), ['engagementId'])

@@ -21,6 +21,7 @@ import {testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {rowText} from '../../../support/pages/list-rows.ts'
 import {absenceRuleId, setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from '../support.ts'
 
@@ -235,22 +236,20 @@ test('the forecast covers an official who serves for only part of the period, an
 test('a forecast breach is shown with its remedy to permitted readers, and disappears when the cause is fixed', async (t) => {
   const {deps, hr, as, model, absent, province} = await setUpComplianceOffice(t)
   await runComplianceCheck(deps)
-  t.like(await model(path), {isReady: false, total: null})
+  t.like(await model(path), {total: 0, make: {until: '2027-04-15'}})
   await ensureBreachForecastStored(deps)
   const page = await model(path)
-  t.like(page, {
-    total: 1,
-    items: [{rule: absenceRuleId, subjectId: absent, breachedOn: '2027-01-20'}],
-    units: [{count: 1}],
-  })
-  t.regex(page.items[0].remedy, /ดำเนินการทางวินัย/)
+  t.like(page, {total: 1, items: [{breachedOn: '2027-01-20'}]})
+  t.like(await model(page.items[0].href), {rule: {id: absenceRuleId}, record: {id: absent}})
+  t.like((await model(`${path}?countBy=agency`)).summary.lines, [{count: 1}])
+  t.regex(rowText(page.items[0]), /ดำเนินการทางวินัย/)
   t.deepEqual(await listHtmlValidationErrors((await hr.get(path)).text), [])
-  const totals = ['until=19/1/2570', 'until=2027-01-20', 'q=หายไป', 'q=อื่น', `unit=${province}`].map(
+  const totals = ['until=19/1/2570', 'until=2027-01-20', 'q=หายไป', 'q=อื่น', `is.agency=${province}`].map(
     (query) => `${path}?${query}`,
   )
   for (const [at, total] of [0, 1, 1, 0, 0].entries()) t.like(await model(totals[at] ?? ''), {total})
   const stranger = await as({roles: ['unit-head'], unitId: await insertProvinceOrAgency(deps, 'อื่น', province)})
-  t.like(await model(path, stranger), {total: 0, chart: null})
+  t.like(await model(path, stranger), {total: 0, weeks: null})
   t.is((await stranger.post(path, {until: '2027-12-01'})).status, 403)
   await changeOfficial(deps, absent, {absenceExcused: 1})
   await runJobs(deps)
@@ -265,7 +264,7 @@ test('the check after a save brings the forecast up to date, so that no page wri
   await changeOfficial(deps, absent, {firstName: 'สมหมาย'})
   await runJobs(deps)
   t.deepEqual(await listStored(), [{label: 'นายสมหมาย ทดสอบ'}])
-  t.like(await model(path), {total: 1, items: [{label: 'นายสมหมาย ทดสอบ'}]})
+  t.like(await model(path), {total: 1, items: [{record: 'นายสมหมาย ทดสอบ'}]})
   await changeOfficial(deps, absent, {absenceExcused: 1})
   await runJobs(deps)
   t.deepEqual(await listStored(), [])

@@ -23,8 +23,7 @@ test('a forecast breach disappears once an issued order ends the official’s se
   await setFile({absentSince: '2027-01-10', absenceExcused: 0, noDisciplinaryCase: 1})
   await runComplianceCheck(deps)
   await ensureBreachForecastStored(deps)
-  const shown = async () =>
-    (await page('/compliance/forecast')).items.filter(({rule}: {rule: string}) => rule.includes('absence')).length
+  const shown = async () => (await page('/compliance/forecast?is.rule=civil-service/absence-over-15-days')).total
   t.is(await shown(), 1)
   await inForce({kind: 'move-out', effectiveOn: '20/1/2570'}, {otherOffice: 'จังหวัดนครพนม'})
   await runJobs(deps)

@@ -19,7 +19,7 @@ import {changeOfficial, depsWithoutRule, depsWithToday, insertCompliantOfficial}
 
 const statementPath = '/compliance/years/2570/statement/print'
 const statementFor = (client: Client) => readStatementWorkbook(client, '/compliance/years/2570/statement.xlsx')
-const removedFor = async (client: Client) => (await client.getJson('/compliance/years/2570/removed')).json().removed
+const removedFor = async (client: Client) => (await client.getJson('/compliance/years/2570/removed')).json().items
 const probation = '/compliance/rules/civil-service/probation-evaluated'
 const unevaluated = {onProbationSince: '2026-06-01', probationEvaluations: 0}
 const ended = {fromDay: '1/1/2568', reason: 'ยกเลิก'}

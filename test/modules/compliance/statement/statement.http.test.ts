@@ -10,6 +10,7 @@ import {sumStatementTotals} from '#modules/compliance/statement/statement.ts'
 import {runJobs} from '#services/jobs'
 import {serve} from '../../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
+import {readListedResults} from '../../../support/modules/compliance/results.ts'
 import {readStatementWorkbook} from '../../../support/modules/compliance/statement.ts'
 import {sendWithScan} from '../../../support/modules/performance/paper-rounds.ts'
 import {prefilledValues} from '../../../support/modules/personnel/official-form.ts'
@@ -76,31 +77,23 @@ test('a duty missed by 30 September is a breach of that fiscal year even if ente
 })
 
 test('late corrective actions are attributed to the audited agency and listed with unfinished ones first, and the audit unit can assign them', async (t) => {
-  const {deps, read} = await example(t)
-  const {items} = await read('/compliance/results?rule=internal-auditors/agreed-action-on-time&outcome=breached')
+  const {deps, chief, read} = await example(t)
+  const items = await readListedResults(
+    chief,
+    '/compliance/results?rule=internal-auditors/agreed-action-on-time&outcome=breached',
+  )
   const findings = await deps.db
     .selectFrom('finding')
     .select(['id', 'agencyId', 'doneReportedOn', 'verifiedOn'])
     .execute()
   for (const {record, unit, isPast} of items) {
     const finding = findings.find(({id}) => id === record.id)
-    t.deepEqual([unit.id, isPast], [finding?.agencyId, Boolean(finding?.doneReportedOn ?? finding?.verifiedOn)])
+    t.deepEqual([unit?.id, isPast], [finding?.agencyId, Boolean(finding?.doneReportedOn ?? finding?.verifiedOn)])
   }
   t.regex(items.map(({isPast}: {isPast: boolean}) => Number(isPast)).join(''), /^0+1+$/)
-  t.regex(JSON.stringify(await read(items[0].href)), /\/assignment/)
+  t.regex(JSON.stringify(await read(items[0]?.href ?? '')), /\/assignment/)
   const followUps = await read('/compliance/results?rule=comptroller-general/finding-followed-up')
-  t.is(followUps.items[0].unit.name, 'หน่วยงานตรวจสอบภายใน')
-})
-
-test('an overdue finding has one row in the list, whatever rules it breaks', async (t) => {
-  const {chief, read} = await example(t)
-  const path = '/compliance/results?subject=audit-finding&outcome=breached'
-  const {items} = await read(path)
-  const findings = new Set(items.map(({record}: {record: {id: string}}) => record.id))
-  const {text} = await chief.get(path)
-  t.true(findings.size < items.length)
-  t.is(text.match(/<th scope="row">/g)?.length, findings.size)
-  for (const {href} of items) t.true(text.includes(href))
+  t.is(followUps.items[0].unit, 'หน่วยงานตรวจสอบภายใน')
 })
 
 test('a year that ends without a risk plan is a breach, and confirming a rule later does not reclassify that year’s results', async (t) => {
@@ -141,7 +134,7 @@ test('a statement limited to the user’s own scope says how many rules it omits
   const {deps, chief, read} = await example(t)
   t.regex((await chief.get(`${printed(2570)}?scope=own`)).text, /จึงไม่รวมเกณฑ์ \d+ ข้อ/)
   const ruleId = 'comptroller-general/finding-followed-up'
-  const [{record}] = (await read(`/compliance/results?rule=${ruleId}`)).items
+  const {record} = await read((await read(`/compliance/results?rule=${ruleId}`)).items[0].href)
   const before = await readStatementWorkbook(chief, workbook(2570))
   const later = depsWithToday(deps, '2027-01-16')
   const then = (await serve(t, later)).as(chief.cookie)

@@ -7,6 +7,7 @@ import {wordMediaType} from '#services/documents'
 import {runJobs} from '#services/jobs'
 import {collectYearlyReportGenerators} from '#services/live-pages'
 import type {Client} from '../../../support/app.ts'
+import {readListedResults} from '../../../support/modules/compliance/results.ts'
 import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/modules/performance/paper-rounds.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
@@ -88,7 +89,7 @@ test('the deadline to return a gift starts at the ruling, and missing it is repo
   const returnedOn = async (settledOn: string) => {
     await deps.db.updateTable('gift').set({decidedOn: '2027-01-20', settledOn}).execute()
     await runComplianceCheck(depsWithToday(deps, '2027-03-01'), {full: true})
-    return (await officer.getJson('/compliance/results?subject=gift-report')).json().items
+    return readListedResults(officer, '/compliance/results?subject=gift-report')
   }
   t.like(await returnedOn('2027-02-16'), [{outcome: 'met'}])
   t.like(await returnedOn('2027-02-20'), [{outcome: 'breached', missed: true, dueOn: '2027-02-19'}])

@@ -1,4 +1,5 @@
 import test from 'ava'
+import {translator} from '#core'
 import {runJobs} from '#services/jobs'
 import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
@@ -72,7 +73,7 @@ test('auditors see only how late a backdated step was recorded, and nothing if t
   await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})
   await deps.db.updateTable('docketBar').set({officialId: concerned.officialId}).execute()
   const [{name, href, cells}] = (await auditor.getJson('/recorded-later')).json().items
-  t.deepEqual([name, href, cells[2].text, cells[3].text], ['เรื่องลับ', '', '71', 'ไม่เปิดเผย'])
+  t.deepEqual([name, href, cells[3].text, cells[4].text], ['เรื่องลับ', null, '71', translator('th')('list.hiddenValue')])
   t.deepEqual((await concerned.getJson('/recorded-later')).json().items, [])
 })
 

@@ -7,6 +7,7 @@ import {
   setUpAgreementOffice,
 } from '../../../support/modules/performance/agreements.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {rowText} from '../../../support/pages/list-rows.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 import {findStepWithdrawalPath, submitSignatureForm} from '../../../support/services/signatures.ts'
@@ -93,8 +94,8 @@ test('withdrawing a paper record first shows the consequences, and auditors stil
   t.is((await record({doneOn: '25/1/2570'})).status, 303)
   const {items} = await readAgreementPage(auditor, '/recorded-later')
   t.is(items.length, 4, 'both sides, also of what was recorded on its day')
-  t.regex(items[3].under, /ถอนเมื่อ/)
-  t.is(items[3].cells[2].text, '102')
+  t.regex(rowText(items[3]), /ถอนเมื่อ/)
+  t.is(items[3].days, 102)
   t.is((await hr.client.get('/recorded-later')).status, 404)
   t.is((await auditor.client.get('/recorded-later')).status, 200)
 })

@@ -26,7 +26,7 @@ export const pictures: ScreenshotSpecsByName = {
     ),
     mark: '[name=paperNumber]',
   },
-  trail: {as, path: '/trail?subject=Official', mark: 'main .list-filters'},
+  trail: {as, path: '/trail?subject=Official', mark: '#filters'},
   account: {as, path: '/account', mark: 'a[href="/account/password"]'},
   comparisons: {as, path: '/recorded-later/comparisons'},
   alerts: {as: 'chief-auditor', path: '/alerts'},

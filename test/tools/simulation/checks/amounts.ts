@@ -47,7 +47,10 @@ async function deadlines(office: SimulatedOffice, compare: CompareValues<'deadli
   )
   for (const [reader, ofReader] of Map.groupBy(near, getDutyResultViewerPosition))
     for (const [rule, duties] of Map.groupBy(ofReader, ({rule}) => rule)) {
-      const results = await office.items<RuleResultItem>(reader, `/compliance/results?rule=${rule}`)
+      const results = await office.items<RuleResultItem>(
+        reader,
+        `/compliance/results?rule=${rule}&columns=dueOn,nextOn`,
+      )
       const days = results.map(({dueOn, nextOn}) => dueOn ?? nextOn)
       for (const {dueOn} of duties) compare('deadlines', rule, days.includes(dueOn) ? dueOn : days, dueOn)
     }

@@ -22,15 +22,7 @@ export type SimulationCheck<What extends string = string> = {
 
 export const defineSimulationCheck = <What extends string>(check: SimulationCheck<What>): SimulationCheck => check
 
-export type RuleResultItem = {
-  id: string
-  outcome: string
-  dueOn: string | null
-  nextOn: string | null
-  sentence: string
-  rule: {id: string}
-  record: {id: string; label: string}
-}
+export type RuleResultItem = {dueOn: string | null; nextOn: string | null}
 
 /**
  * Returns the staff position whose user can see the compliance results for a duty. No single user sees the results of

@@ -25,10 +25,10 @@ const dutiesByRule = ({model, today}: SimulatedOffice, reader?: SimulatedStaffPo
 async function forecasts(office: SimulatedOffice, compare: CompareValues<'forecasts'>) {
   const {today} = office
   for (const reader of readersOfDuties(office)) {
-    const items = await office.items<{rule: string; breachedOn: string}>(reader, '/compliance/forecast')
     for (const [rule, duties] of dutiesByRule(office, reader)) {
       const coming = duties.filter(({doneOn, dueOn}) => !doneOn && today <= dueOn && dueOn < addDays(today, 90))
-      const days = items.filter((item) => item.rule === rule).map(({breachedOn}) => addDays(breachedOn, -1))
+      const items = await office.items<{breachedOn: string}>(reader, `/compliance/forecast?is.rule=${rule}`)
+      const days = items.map(({breachedOn}) => addDays(breachedOn, -1))
       if (days.length + coming.length > 0)
         compare('forecasts', rule, days.sort(), coming.map(({dueOn}) => dueOn).sort())
       for (const duty of coming) if (days.includes(duty.dueOn)) duty.wasForecast = true
@@ -39,9 +39,9 @@ async function forecasts(office: SimulatedOffice, compare: CompareValues<'foreca
 async function breaches(office: SimulatedOffice, compare: CompareValues<'rules'>) {
   const {today} = office
   for (const reader of readersOfDuties(office)) {
-    const results = await office.items<RuleResultItem>(reader, '/compliance/results?outcome=breached')
     for (const [rule, duties] of dutiesByRule(office, reader)) {
-      const days = results.filter((result) => result.rule.id === rule).map(({dueOn}) => dueOn)
+      const results = await office.items<RuleResultItem>(reader, `/compliance/results?outcome=breached&rule=${rule}`)
+      const days = results.map(({dueOn}) => dueOn)
       const neglected = duties.filter((duty) => isDutyBreached(duty, today))
       compare('rules', `breaches of ${rule}`, days.sort(), neglected.map(({dueOn}) => dueOn).sort())
       compare(

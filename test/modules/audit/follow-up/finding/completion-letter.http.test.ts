@@ -6,6 +6,7 @@ import {
   setUpAuditUnitWithDraftPlan,
 } from '../../../../support/modules/audit/audit-paper.ts'
 import {replyRow} from '../../../../support/modules/audit/follow-up-round.ts'
+import {readListedResults} from '../../../../support/modules/compliance/results.ts'
 import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 import {buildCsvUploads, findingImportCsvHeader} from '../../../../support/services/moving-in/audit.ts'
 
@@ -31,8 +32,9 @@ async function overdueFinding(t: ExecutionContext) {
       record(`${path}/verification`, {outcome, onDay, words: 'ตรวจแล้ว'}, [{...sampleScanUpload, field: 'files'}]),
     async result() {
       await runComplianceCheck(deps, {full: true})
-      const results = await chief.client.getJson('/compliance/results?rule=internal-auditors/agreed-action-on-time')
-      return results.json().items[0]
+      return (
+        await readListedResults(chief.client, '/compliance/results?rule=internal-auditors/agreed-action-on-time')
+      )[0]
     },
   }
 }

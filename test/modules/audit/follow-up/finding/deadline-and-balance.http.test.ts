@@ -81,7 +81,7 @@ test('the governor’s order sets a finding’s deadline on the auditors’ and 
     chief,
     '/compliance/results?rule=internal-auditors/agreed-action-on-time&outcome=breached',
   )
-  t.like(items, [{missed: true}, undefined])
+  t.like(items, [{outcome: 'ไม่เป็นไปตามแนวปฏิบัติ'}, undefined])
 })
 
 test('an order proposed in a report leaves the finding’s deadline unchanged if the governor only acknowledges the report or the recorded signature is withdrawn', async (t) => {

@@ -149,7 +149,7 @@ test('a backdated resignation letter appears in the auditors’ list of backdate
   const {deps, hr, as} = all
   await drafted(all, {kind: 'resign'}, {submittedOn: '10/1/2570', heldDays: '0', politicalOrElection: 'no'})
   const auditor = await as('auditor')
-  t.like((await auditor.getJson('/recorded-later')).json().items, [{cells: {2: {text: '5'}}}])
+  t.like((await auditor.getJson('/recorded-later')).json().items, [{days: 5}])
   const {id} = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
   const place = `/personnel/orders/lines/${id}/facts`
   const mistyped = {...(await answers(hr, place)), submittedOn: '10/1/2569', confirmed: 'none'}
