@@ -1,15 +1,9 @@
 import {type Caller, can, canSome, type Deps} from '#core'
 import type {CalendarEntry, CalendarRange} from '#services/calendar'
 import {listMeetingCalendarEntries} from './meeting/meeting.calendar.ts'
-import {listOpenResolutionTasks} from './register/register.store.ts'
+import {listVisibleResolutionTasks} from './register/register.store.ts'
 import {resolutionTasksPath} from './register/register.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
-
-/**
- * The maximum number of resolution tasks shown in the calendar. The page that lists resolution tasks has the same
- * limit.
- */
-const maxTasks = 200
 
 /**
  * Lists the due dates of resolution tasks for the secretary's calendar. The entries never reveal what a task is about.
@@ -17,7 +11,7 @@ const maxTasks = 200
 async function taskEntries({db}: Deps, {ability}: Caller): Promise<CalendarEntry[]> {
   if (!canSome(ability, 'edit', resolutionSubject)) return []
   const label = {key: 'calendar.resolution'}
-  return (await listOpenResolutionTasks(db, ability, maxTasks)).flatMap((task): CalendarEntry[] =>
+  return (await listVisibleResolutionTasks(db, ability, 'open')).flatMap((task): CalendarEntry[] =>
     task.dueOn && can(ability, 'edit', resolutionSubject, task)
       ? [{key: `resolution-${task.id}`, kind: 'deadline', label, href: resolutionTasksPath, day: task.dueOn}]
       : [],

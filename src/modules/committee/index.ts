@@ -99,6 +99,7 @@ export const committee: Module = {
     under: ['committees', 'meetings', 'resolutions', 'assignments', 'oversight'],
     read: async () => (await import('./routes.ts')).routes,
   },
+  lists: async () => (await import('./lists.ts')).lists,
   records: {
     ...committees.record,
     ItemNote: privateNoteRecord,

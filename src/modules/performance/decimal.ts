@@ -60,6 +60,10 @@ export const formatIndicatorNumber = (value: number): string => formatDecimal(va
 /** A score in hundredths of a point, as it is shown. Calculations use the stored score. */
 export const scoreInHundredths = (score: number): number => Math.round(score / 1000)
 
+/** Converts a stored score to points, rounded to two decimals as on the pages. */
+export const toPoints = (score: number | null): number | null =>
+  score === null ? null : scoreInHundredths(score) / 100
+
 export const formatScore = (score: number): string => formatDecimal(scoreInHundredths(score), 2, {least: 2})
 
 /**

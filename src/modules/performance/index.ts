@@ -2,7 +2,7 @@
 
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {createExportJob} from '#services/exports'
+import {createListExportJob} from '#services/exports'
 import {allOfficialsAudience, audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {loadPerformanceActorLinks} from './actor-links.store.ts'
@@ -24,11 +24,8 @@ import {scheduleSyncOfProposedIndicators} from './appraisal/proposed-indicators.
 import {oneUnitAssessor} from './assessor/unit-assessor.invariants.ts'
 import {performanceCalendarDuties} from './calendar-duties.store.ts'
 import {calibrationAbilities} from './calibration/calibration.abilities.ts'
-import {exportPendingAppraisalsJob, exportScoreDistributionJob, exportScoresJob} from './calibration/calibration.ts'
+import {exportPendingAppraisalsJob, exportScoresJob} from './calibration/calibration.ts'
 import {appraisalRuleSubject} from './calibration/rule-subject/index.ts'
-import {appraisalScoresSheet} from './calibration/scores/index.ts'
-import {scoreDistributionSheet} from './calibration/spread/index.ts'
-import {pendingAppraisalsSheet} from './calibration/waiting/index.ts'
 import {closingTasks} from './closing/closing.tasks.ts'
 import {agreementClosings} from './closing/closing.ts'
 import {agreementBriefingItems} from './dashboard/briefing.ts'
@@ -95,6 +92,7 @@ export const performance: Module = {
     under: ['agreements', 'indicators', 'appraisal', 'appraisals'],
     read: async () => (await import('./routes.ts')).routes,
   },
+  lists: async () => (await import('./lists.ts')).lists,
   recordWarnings: loadLateAnnouncementWarnings,
   filedResults: async () => (await import('./appraisal/filed-result.actions.ts')).appraisalFileEntrySyncHandlers,
   documents,
@@ -130,9 +128,12 @@ export const performance: Module = {
   jobs: {
     [createAppraisalsJob]: createRoundAppraisals,
     [syncAppraisalsJob]: syncAppraisalsNightly,
-    [exportPendingAppraisalsJob]: createExportJob(pendingAppraisalsSheet),
-    [exportScoresJob]: createExportJob(appraisalScoresSheet),
-    [exportScoreDistributionJob]: createExportJob(scoreDistributionSheet),
+    [exportPendingAppraisalsJob]: createListExportJob(
+      async () => (await import('./calibration/waiting/index.ts')).pendingAppraisalList,
+    ),
+    [exportScoresJob]: createListExportJob(
+      async () => (await import('./calibration/scores/index.ts')).appraisalScoreList,
+    ),
   },
   listeners: (deps) => [
     {hears: ['FormerFile'], listen: completeFullyReleasedRounds},

@@ -122,7 +122,7 @@ test('withdrawing a unit’s wrongly named appraiser restores the previous appra
     assessor: 'ชูใจ รักวัฒนธรรม',
   })
   await runJobsOrFail(t, deps)
-  const [{withdraw}] = (await hr.getJson(path)).json().items
+  const withdraw = (await hr.getJson(path)).json().items[0].actions.at(-1).link.href
   t.is((await clerk.post(withdraw, {reason})).status, 403)
   await postAcceptedForm(t, hr, withdraw, {reason})
   await runJobsOrFail(t, deps)

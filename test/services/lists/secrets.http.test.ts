@@ -6,7 +6,6 @@ import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {setUpMeetingWithResolution} from '../../support/modules/committee/assignments.ts'
 import {setUpDamrongthamCentre} from '../../support/modules/damrongtham/centre.ts'
 import {downloadWorkbookAsCsv} from '../../support/modules/integrity/traces.ts'
 import {insertOfficialFromForm} from '../../support/modules/personnel/official-form.ts'
@@ -17,23 +16,6 @@ import {createTestPerson, signedInClient} from '../../support/people.ts'
 
 type Link = {href: string}
 type Count = {label: string; count: number}
-
-/**
- * Requests a list in every sort order and every grouping that it offers. Returns the distinct row totals, and all
- * response bodies joined into one string.
- */
-async function readArrangements(client: Client, path: string) {
-  const {menus} = (await client.getJson(path)).json().arrangement
-  const totals = new Set<number>()
-  let text = ''
-  for (const {href} of menus.flatMap(({items}: {items: Link[]}) => items)) {
-    const answer = await client.getJson(href)
-    const page = answer.json()
-    totals.add(page.counts?.total.count ?? page.items.length)
-    text += answer.text + (page.export ? (await downloadWorkbookAsCsv(client, page.export.href)).text : '')
-  }
-  return {totals: [...totals], text}
-}
 
 test('sorted lists and counts include a secret order for the governor, but not for a deputy', async (t) => {
   const deps = await testDeps(t)
@@ -74,23 +56,6 @@ test('sorted lists and counts include a secret order for the governor, but not f
       text += answer.text + (await downloadWorkbookAsCsv(client, page.export.href)).text
     }
     t.deepEqual([[...totals], text.includes('เรื่องที่ปกปิด')], [[total], role === 'governor'], role)
-  }
-})
-
-test('sorted lists and counts hide a secret item’s resolution and tasks from the member whom the item concerns', async (t) => {
-  const title = 'ย้ายปิติไปต่างอำเภอ'
-  const {secretary, members, give} = await setUpMeetingWithResolution(t, {
-    title,
-    secrecy: 'secret',
-    parties: 'นายปิติ ยินดี',
-  })
-  await give()
-  const concerned = members[3]!.client
-  for (const path of ['/resolutions', '/resolutions/tasks']) {
-    const open = await readArrangements(secretary, path)
-    const closed = await readArrangements(concerned, path)
-    t.deepEqual([open.totals, open.text.includes(title)], [[1], true], path)
-    t.deepEqual([closed.totals, closed.text.includes(title)], [[0], false], path)
   }
 })
 

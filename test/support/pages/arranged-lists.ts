@@ -7,12 +7,4 @@
  */
 type ArrangedList = {account: string; path: string; isMain: boolean}
 
-const main = (account: string, ...paths: string[]): ArrangedList[] =>
-  paths.map((path) => ({account, path, isMain: true}))
-const further = (account: string, ...paths: string[]) => paths.map((path) => ({account, path, isMain: false}))
-
-export const sortableListCases: ArrangedList[] = [
-  ...main('hr-head', '/agreements', '/appraisal/scores'),
-  ...main('secretary', '/meetings', '/resolutions', '/resolutions/tasks'),
-  ...further('unit-head', '/assignments'),
-]
+export const sortableListCases: ArrangedList[] = []

@@ -39,6 +39,26 @@ export function tally<Row>(
   return sums
 }
 
+/** Averages the known values by their keys, to two decimals. A group without a known value has null. */
+export function average<Row>(
+  rows: readonly Row[],
+  keysOf: (row: Row) => readonly (string | number | null)[],
+  amountOf: (row: Row) => number | null,
+): Record<string, number | null> {
+  const counts = tally(rows, keysOf, (row) => Number(amountOf(row) !== null))
+  const sums = Object.entries(tally(rows, keysOf, amountOf))
+  return Object.fromEntries(sums.map(([key, sum]) => [key, sum && Math.round((sum / (counts[key] ?? 1)) * 100) / 100]))
+}
+
+/** Returns the function that finds the agency of a unit, which is the unit itself unless it is a group within one. */
+export async function readAgencyLookup(db: Deps['db']) {
+  const units = new Map((await db.selectFrom('unit').selectAll().execute()).map((unit) => [unit.id, unit]))
+  return function agencyOf(id: string | null): string | null {
+    const unit = units.get(id ?? '')
+    return unit?.parentId && ['group', 'audit-unit'].includes(unit.kind) ? agencyOf(unit.parentId) : (unit?.id ?? null)
+  }
+}
+
 export const fiscalYear = (day: Day): number => Number(day.slice(0, 4)) + (day.slice(5, 7) >= '10' ? 544 : 543)
 
 export const fiscalQuarter = (day: Day): string =>

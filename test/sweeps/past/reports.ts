@@ -133,6 +133,8 @@ export const periodReports: Record<string, PeriodReport> = {
     {...hr, queries: inBothYears},
     '/agreements',
     '/agreements/export.xlsx',
+    '/agreements/indicators',
+    '/agreements/indicators/export.xlsx',
     '/agreements/dashboard',
     '/agreements/dashboard/print',
     '/agreements/dashboard/export.xlsx',
@@ -213,7 +215,12 @@ export const periodReports: Record<string, PeriodReport> = {
   },
 
   ...all({reader: 'secretary'}, '/meetings', '/meetings/export.xlsx', '/resolutions', '/resolutions/export.xlsx'),
-  '/committees/:id/oversight/report': {reader: 'secretary', ids: overseeingCommittees},
+  ...all({reader: 'secretary'}, '/meetings/attendance', '/meetings/attendance/export.xlsx'),
+  ...all(
+    {reader: 'secretary', ids: overseeingCommittees},
+    '/committees/:id/oversight/report',
+    '/committees/:id/oversight/export.xlsx',
+  ),
   ...all(
     {reader: 'secretary', ids: idsOf('committee')},
     '/committees/:id/statistics',
@@ -332,7 +339,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /audit/quality(/improvements)? /compliance((/exceptions|/results)(/export.xlsx)?)? /committees
     /damrongtham(/links|/permissions)? /decisions(/folder|/folder/print|/paper|/proposed)? /duties/late
     /duties/(items|items/export.xlsx|late/export.xlsx) /audit/quality/improvements/export.xlsx
-    /duties/privacy /indicators /integrity/(clocks|own) /meetings/offers /mandates(/export.xlsx)? /personnel/leave
+    /duties/privacy /indicators(/export.xlsx)? /integrity/(clocks|own) /meetings/offers /mandates(/export.xlsx)? /personnel/leave
     /personnel/(correction-requests|officials/duplicates|officials/probations/unstarted|salary-rounds/amendments)
     /personnel/liaison(/keying|/keying/differences)? /resolutions/tasks(/export.xlsx)?`),
   'An index of records of all years, each under the name by which it is found today.': anyOf(`

@@ -21,19 +21,33 @@ import {
   isTaskClosed,
 } from './assignment.ts'
 
-function stateBadge(isDone: boolean, isBegun: boolean, dueOn: Day | null, {today, t}: PageViewerContext) {
-  if (isDone) return {tone: 'good', label: t('assignment.state.done')} as const
-  if (dueOn !== null && dueOn < today) return {tone: 'attention', label: t('resolutions.tasks.late')} as const
-  return {tone: 'info', label: t(isBegun ? 'assignment.state.underway' : 'assignment.state.waiting')} as const
+export const assignmentStates = {
+  overdue: {tone: 'attention', label: 'resolutions.tasks.late'},
+  waiting: {tone: 'info', label: 'assignment.state.waiting'},
+  underway: {tone: 'info', label: 'assignment.state.underway'},
+  done: {tone: 'good', label: 'assignment.state.done'},
+} as const
+
+export type AssignmentState = keyof typeof assignmentStates
+
+type TaskProgress = Pick<AssignedTask, 'doneOn' | 'outcome' | 'dueOn'>
+
+export function getTaskState({doneOn, outcome, dueOn}: TaskProgress, today: Day): AssignmentState {
+  if (doneOn !== null) return 'done'
+  if (dueOn !== null && dueOn < today) return 'overdue'
+  return outcome === null ? 'waiting' : 'underway'
 }
 
-export const assignedTaskBadge = (
-  {doneOn, outcome, dueOn}: Pick<AssignedTask, 'doneOn' | 'outcome' | 'dueOn'>,
-  reader: PageViewerContext,
-) => stateBadge(doneOn !== null, outcome !== null, dueOn, reader)
+export const getLetterState = ({answeredOn, dueOn}: AssignedLetter, today: Day) =>
+  getTaskState({doneOn: answeredOn, outcome: null, dueOn}, today)
 
-export const assignedLetterBadge = ({answeredOn, dueOn}: AssignedLetter, reader: PageViewerContext) =>
-  stateBadge(answeredOn !== null, false, dueOn, reader)
+const stateBadge = (state: AssignmentState, t: Translate) => ({
+  tone: assignmentStates[state].tone,
+  label: t(assignmentStates[state].label),
+})
+
+export const assignedTaskBadge = (task: TaskProgress, {today, t}: PageViewerContext) =>
+  stateBadge(getTaskState(task, today), t)
 
 export const assignmentCrumbs = (t: Translate): Crumb[] => [{label: t('assignment.many'), href: assignmentsPath}]
 
@@ -150,7 +164,7 @@ export function assignedLetterPage(
   const withdrawal = {label: t('oversight.answerWithdrawal.title'), href: `${edit}/answer/withdrawal`, icon: 'trash'}
   return {
     ...pageHead(title, ...(isOwner ? assignmentCrumbs(t) : [{label: projectName, href: project}])),
-    badge: assignedLetterBadge(letter, reader),
+    badge: stateBadge(getLetterState(letter, reader.today), t),
     secrecy: null,
     action: isOwner && !isLetterClosed(letter) ? answer : reached ? record : null,
     menu: reached

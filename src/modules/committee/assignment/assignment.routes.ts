@@ -1,12 +1,12 @@
 // The pages and forms for a task that a committee assigned or a letter that it sent. They are used by the person who
 // must answer, and by the committee.
 
-import {type Ability, can, canSome, type Deps, type Translate} from '#core'
+import {type Ability, can, type Deps, type Translate} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {findAccountActor} from '#services/accounts'
 import {listRecipientsByRole} from '#services/dispatch'
 import {listFileViews} from '#services/files'
-import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {buildScanOptions} from '#services/signatures'
 import {type Ctx, formGroup, getPageViewerContext, type PageViewerContext, type Routes, show} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
@@ -22,12 +22,11 @@ import {resolutionSubject} from '../resolution/resolution.ts'
 import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import {answerAssignedLetter, answerResolutionTask} from './assignment.actions.ts'
 import {letterAnswerFields, taskAnswerFields} from './assignment.fields.ts'
+import {assignmentList} from './assignment.list.ts'
 import {
   type AssignedLetterPageData,
   type AssignedTaskPageData,
-  assignedLetterBadge,
   assignedLetterPage,
-  assignedTaskBadge,
   assignedTaskPage,
   assignmentCrumbs,
 } from './assignment.page.ts'
@@ -38,14 +37,11 @@ import {
   findOwnAssignedTask,
   findVisibleOversightLetter,
   listOfficialAccounts,
-  listOwnAssignedLetters,
-  listOwnAssignedTasks,
   loadResolutionText,
 } from './assignment.store.ts'
 import {
   assignedLetterPath,
   assignedTaskPath,
-  assignmentsPath,
   assignmentUnitRoles,
   isLetterClosed,
   isTaskClosed,
@@ -138,34 +134,9 @@ async function readLetter(deps: Deps, ability: Ability, id: string, t: Translate
 }
 
 const view = 'committee/assignment/show'
-const maxListed = 200
 
 export function assignmentRoutes(router: Routes, deps: Deps): void {
-  const list = defineSimpleListPage(deps, {
-    path: assignmentsPath,
-    messages: 'assignment',
-    lead: 'assignment.lead',
-    todo: 'assignment.noneTodo',
-    exportEvent: {type: 'committee.assignments.exported'},
-    allows: (ability) =>
-      canSome(ability, 'answer', resolutionTaskSubject) || canSome(ability, 'answer', oversightLetterSubject),
-    items: (reader) => ownAssignments(deps, reader),
-    columns: [
-      {label: 'resolution.task.dueOn', arranged: {name: 'dueOn'}, of: (it) => it.dueOn, isDay: true, as: 'nowrap'},
-      {
-        label: 'assignment.field.state',
-        arranged: {name: 'state'},
-        ranks: [
-          'resolutions.tasks.late',
-          'assignment.state.waiting',
-          'assignment.state.underway',
-          'assignment.state.done',
-        ],
-        of: (it) => it.badge,
-      },
-    ],
-  })
-  listRoutes(router, deps, list)
+  serveList(router, deps, assignmentList)
   router.get(assignedTaskPath(':id'), async (ctx) => {
     const reader = getPageViewerContext(ctx, deps)
     show(
@@ -233,29 +204,4 @@ type Find<Row> = (db: Deps['db'], ability: PageViewerContext['ability'], id: str
 
 async function requireOwnAssignment<Row>(ctx: Ctx, {db}: Deps, find: Find<Row>): Promise<Row> {
   return orNotFound(await find(db, ctx.state.caller.ability, String(ctx.params.id)))
-}
-
-/**
- * Lists the user's tasks and letters, open ones first. Completed assignments are included, so that their answers can be
- * corrected.
- */
-async function ownAssignments({db}: Deps, reader: PageViewerContext) {
-  const {ability, t} = reader
-  const tasks = (await listOwnAssignedTasks(db, ability, maxListed)).map((task) => ({
-    href: assignedTaskPath(task.id),
-    name: task.secrecy === 'open' ? truncateToOneLine(task.what) : t('assignment.secretTask'),
-    under: t('meeting.named', {committee: task.committeeName, number: task.number, year: task.year}),
-    dueOn: task.dueOn,
-    isDone: task.doneOn !== null,
-    badge: assignedTaskBadge(task, reader),
-  }))
-  const letters = (await listOwnAssignedLetters(db, ability, maxListed)).map((letter) => ({
-    href: assignedLetterPath(letter.id),
-    name: letter.projectName,
-    under: `${letter.committeeName} · ${letter.letter}`,
-    dueOn: letter.dueOn,
-    isDone: letter.answeredOn !== null,
-    badge: assignedLetterBadge(letter, reader),
-  }))
-  return [...tasks, ...letters].sort((one, other) => Number(one.isDone) - Number(other.isDone))
 }

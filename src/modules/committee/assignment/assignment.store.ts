@@ -85,11 +85,10 @@ export const findOwnAssignedTask = (db: Reader, ability: Ability, id: string): P
     .executeTakeFirst()
 
 /** Lists the tasks that the user may answer: open tasks first, then newest first. */
-export const listOwnAssignedTasks = (db: Reader, ability: Ability, limit: number): Promise<AssignedTask[]> =>
+export const listOwnAssignedTasks = (db: Reader, ability: Ability): Promise<AssignedTask[]> =>
   withMeetingColumns(ownedTasks(db, taskAccessConditions(ability)))
     .orderBy(sql`case when resolution_task.done_on is null then 0 else 1 end`)
     .orderBy('resolutionTask.id', 'desc')
-    .limit(sql.lit(limit))
     .execute()
 
 /** Lists the whole office's unfinished tasks, without checking permissions. */
@@ -147,11 +146,10 @@ export const findVisibleOversightLetter = (
 ): Promise<AssignedLetter | undefined> =>
   lettersWhere(db, inPermittedProjects(ability, 'read')).where('oversightLetter.id', '=', id).executeTakeFirst()
 
-export const listOwnAssignedLetters = (db: Reader, ability: Ability, limit: number): Promise<AssignedLetter[]> =>
+export const listOwnAssignedLetters = (db: Reader, ability: Ability): Promise<AssignedLetter[]> =>
   lettersWhere(db, addressedToUser(ability))
     .orderBy(sql`case when oversight_letter.answered_on is null then 0 else 1 end`)
     .orderBy('oversightLetter.id', 'desc')
-    .limit(sql.lit(limit))
     .execute()
 
 /** Lists the whole office's unanswered letters, without checking permissions. */

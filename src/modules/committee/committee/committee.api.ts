@@ -2,9 +2,9 @@
 import {z} from 'zod'
 import {canSome} from '#core'
 import {forbidden} from '#lib'
-import {input, listOperation, output} from '#services/api'
+import {input, listOperation, openDeclaredList, output} from '#services/api'
 import type {CommitteeTable} from '../tables.ts'
-import {visibleCommittees} from './committee.store.ts'
+import {committeeList} from './committee.list.ts'
 import {committeePath, committeesPath} from './committee.ts'
 import {committeeKindName, committeeKinds} from './committee-kind.ts'
 
@@ -43,10 +43,11 @@ export const listCommittees = listOperation({
   },
   choices: {kind: () => committeeKinds.map((value) => ({value, label: committeeKindName(value, 'en')}))},
   item,
-  async open({deps, ability, query: {q = '', kind = null, closed = false}}) {
-    if (!canSome(ability, 'read', 'Committee')) throw forbidden()
+  async open(request) {
+    const {q = '', kind = '', closed} = request.query
+    if (!canSome(request.ability, 'read', 'Committee')) throw forbidden()
     return {
-      source: {columns: [], readAll: () => visibleCommittees(deps.db, ability, {kind, closed, text: q.trim()})},
+      ...(await openDeclaredList(committeeList, request, {q, kind, closed: closed ? 'yes' : 'no'})),
       present: (rows: readonly CommitteeTable[]) => ({items: rows.map(presentCommittee)}),
     }
   },

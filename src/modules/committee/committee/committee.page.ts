@@ -1,15 +1,14 @@
-import {can, canSome} from '#core'
+import {can} from '#core'
 import {readJson} from '#lib'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {addDays, type Day, formatDay} from '#thai'
-import {callout, fact, formModel, type PageViewerContext, type Panel, pageHead, withQuery} from '#web'
+import {callout, fact, formModel, type PageViewerContext, type Panel, pageHead} from '#web'
 import type {CommitteeMemberTable} from '../tables.ts'
-import type {CommitteeFilter} from './committee.store.ts'
 import {committeePath, committeesPath, seatReplacementPath} from './committee.ts'
-import {committeeKindName, committeeKinds} from './committee-kind.ts'
+import {committeeKindName} from './committee-kind.ts'
 import type {SeatWithHolder} from './member.store.ts'
 import {deriveSeatAppointmentType, isSeatOccupiedOn} from './member.ts'
-import {type CommitteeDetails, countVacantSeats} from './read-committee.ts'
+import type {CommitteeDetails} from './read-committee.ts'
 import type {SeatCount, SeatWarning} from './seat-status.ts'
 
 /** The date for which the page shows the members. `typed` is the user's input, and `problem` its validation error. */
@@ -225,88 +224,5 @@ function buildWarningCallout(warning: SeatWarning, keeps: string | null, {today,
     title: null,
     text: `${text} ${until}`.trim(),
     items: keeps ? [{text: t('committee.warning.fill'), href: seatReplacementPath(keeps, seat)}] : [],
-  }
-}
-
-const filteredListPath = ({kind, closed, text}: CommitteeFilter): string =>
-  withQuery(committeesPath, {q: text, kind, closed: closed ? 'yes' : null})
-
-/** Builds the list of committees, `/committees`. */
-export function committeesPage(read: readonly CommitteeDetails[], filter: CommitteeFilter, reader: PageViewerContext) {
-  const {ability, lang, t} = reader
-  const title = t('committee.many')
-  const canEdit = canSome(ability, 'edit', 'Committee')
-  const {kind, closed, text} = filter
-  const isNarrowed = kind !== null || text !== ''
-  return {
-    ...pageHead(title),
-    lead: t(closed ? 'committee.list.closedLead' : 'committee.list.lead', {count: read.length}),
-    add: canEdit ? `${committeesPath}/new` : null,
-    search: {
-      action: committeesPath,
-      q: text,
-      label: t('committee.list.search'),
-      placeholder: t('committee.list.search'),
-      keep: [...(kind ? [{name: 'kind', value: kind}] : []), ...(closed ? [{name: 'closed', value: 'yes'}] : [])],
-    },
-    filters: {
-      fields: kindFilter(kind, reader),
-      action: committeesPath,
-      count: kind === null ? 0 : 1,
-      keep: [...(text ? [{name: 'q', value: text}] : []), ...(closed ? [{name: 'closed', value: 'yes'}] : [])],
-    },
-    chips: kind ? [{label: committeeKindName(kind, lang), href: filteredListPath({...filter, kind: null})}] : [],
-    clear: filteredListPath({...filter, kind: null, text: ''}),
-    tabs: [false, true].map((each) => ({
-      label: t(each ? 'committee.list.closed' : 'committee.list.open'),
-      href: filteredListPath({...filter, closed: each}),
-      current: each === closed,
-    })),
-    tabsLabel: title,
-    items: read.map((each) => buildCommitteeRow(each, reader)),
-    next: null,
-    total: read.length,
-    empty: {
-      why: t(isNarrowed ? 'committee.list.notFound' : closed ? 'committee.list.noneClosed' : 'committee.list.none'),
-      todo: canEdit && !isNarrowed && !closed ? t('committee.list.noneTodo') : null,
-      action: null,
-    },
-  }
-}
-
-const kindFilter = (kind: string | null, {lang, t}: PageViewerContext) =>
-  formModel(
-    {
-      fields: [
-        {
-          name: 'kind',
-          kind: 'select',
-          label: 'committee.kind',
-          blank: 'list.all',
-          optional: true,
-          options: committeeKinds.map((value) => ({value, label: committeeKindName(value, lang)})),
-        },
-      ],
-      submission: null,
-    },
-    {kind},
-    [],
-    t,
-  ).list
-
-function buildCommitteeRow(read: CommitteeDetails, {ability, lang, t}: PageViewerContext) {
-  const {row, members, seats} = read
-  const ends = members.flatMap(({id}) => seats.find((seat) => seat.id === id)?.toDay ?? []).sort()
-  const missing = countVacantSeats(read)
-  return {
-    id: row.id,
-    href: committeePath(row.id),
-    name: row.name,
-    kind: committeeKindName(row.kind, lang),
-    members: members.filter(({counted}) => counted).length,
-    termEnds: ends[0] ?? null,
-    vacant: missing,
-    badge: missing > 0 ? {tone: 'attention', label: t('committee.vacantCount', {count: missing})} : null,
-    keeps: can(ability, 'edit', 'Committee', row),
   }
 }

@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {isSubunitWithinOffice, unitDirectory} from '#modules/personnel'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
 import {
   type Ctx,
@@ -14,7 +14,6 @@ import {
   type Routes,
   show,
 } from '#web'
-import {choiceFilter, flagFilter, readFilters} from '#web/fields'
 import type {CommitteeTable} from '../tables.ts'
 import {
   changeCommittee,
@@ -25,8 +24,9 @@ import {
   newCommitteeFields,
   reopenCommittee,
 } from './committee.actions.ts'
-import {type CommitteeAsOfParams, committeePage, committeesPage} from './committee.page.ts'
-import {committees, visibleCommittees} from './committee.store.ts'
+import {committeeList} from './committee.list.ts'
+import {type CommitteeAsOfParams, committeePage} from './committee.page.ts'
+import {committees} from './committee.store.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
 import {committeeKindName, committeeKinds} from './committee-kind.ts'
 import {readCommittees} from './read-committee.ts'
@@ -34,11 +34,7 @@ import {readCommittees} from './read-committee.ts'
 const committeeRoute = `${committeesPath}/:id`
 
 export function committeeRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: committeesPath,
-    view: 'committee/committee/index',
-    page: (ctx) => loadCommittees(ctx, deps),
-  })
+  serveList(router, deps, committeeList)
   formGroup(router, deps, {messages: 'committee'})('new', {
     path: `${committeesPath}/new`,
     postTo: committeesPath,
@@ -92,17 +88,6 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
 const maxHistoryEvents = 6
 
 export const trimQueryParam = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
-
-async function loadCommittees(ctx: Ctx, deps: Deps) {
-  const reader = getPageViewerContext(ctx, deps)
-  if (!canSome(reader.ability, 'read', 'Committee')) throw forbidden()
-  const {query} = ctx
-  const {kind = null, closed = false} = readFilters(query, {kind: choiceFilter(committeeKinds), closed: flagFilter})
-  const filter = {kind, closed, text: trimQueryParam(query.q)}
-  const rows = await visibleCommittees(deps.db, reader.ability, filter)
-  const found = await readCommittees(deps, rows, reader.today)
-  return committeesPage(found, filter, reader)
-}
 
 /** Loads the committee whose ID is in the URL, if the user may see it. */
 export async function loadRequestedCommittee(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {

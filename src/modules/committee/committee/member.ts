@@ -10,7 +10,7 @@ import type {CommitteeRequirements} from './committee-kind.ts'
  * The capacities in which someone can sit on a committee, in display order. Their labels are the messages
  * `committee.capacity.<capacity>`.
  */
-const capacities = [
+export const capacities = [
   'chair',
   'vice-chair',
   'expert',

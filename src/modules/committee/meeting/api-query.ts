@@ -1,6 +1,8 @@
-// What the API's lists of meetings and resolutions share: both are filtered by committee, and paged by date and ID.
+// What the API's lists of meetings and resolutions share.
 import {z} from 'zod'
-import {type ApiRequest, apiPageSize, input} from '#services/api'
+import {type ApiRequest, input} from '#services/api'
+import type {ListColumn, ListSource} from '#services/lists'
+import {dateCursorPattern} from './list-parts.ts'
 import {listPermittedCommittees} from './meeting.store.ts'
 
 export const committeeParameter = input.id.optional().describe('A committee.')
@@ -10,27 +12,20 @@ export const loadCommitteeChoices = async ({deps, ability}: ApiRequest) =>
 
 export const dateCursorParameter = input
   .text(100)
-  .pipe(z.string().regex(/^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/))
+  .pipe(z.string().regex(dateCursorPattern))
   .optional()
   .describe('Where the page begins. Do not make it: follow `next`.')
 
-/**
- * Reads the page that follows a cursor.
- * @param parameter the name of the cursor in the query
- */
-export async function readPageByDate<Row extends {id: string}>(
-  parameter: string,
-  cursor: string | undefined,
-  read: (range: {day?: string; id?: string; limit: number}) => Promise<Row[]>,
-  dateOf: (row: Row) => string,
-) {
-  const [day, id] = cursor?.split(' ') ?? []
-  const found = await read({...(day && id && {day, id}), limit: apiPageSize + 1})
-  const rows = found.slice(0, apiPageSize)
-  const last = found.length > apiPageSize && rows.at(-1)
-  return {
-    rows,
-    total: cursor || last ? null : rows.length,
-    next: last ? {[parameter]: `${dateOf(last)} ${last.id}`} : null,
+function keyColumnByLabel<Row>({valueLabel = String, order = [], ...column}: ListColumn<Row>): ListColumn<Row> {
+  function value(row: Row) {
+    const stored = column.value(row)
+    return typeof stored === 'string' ? valueLabel(stored) : (stored ?? column.unrecordedLabel ?? null)
   }
+  return {...column, value, ...(order.length > 0 && {order: order.map((key) => valueLabel(key))})}
 }
+
+/** These operations give words as the keys of their counts, where the pages have codes. */
+export const keyByLabels = <Row>(source: ListSource<Row>): ListSource<Row> => ({
+  ...source,
+  columns: source.columns.map((column) => (column.kind ? column : keyColumnByLabel(column))),
+})

@@ -1,17 +1,17 @@
 // The API operations that list and read meetings. Of a secret agenda item, a program gets only the number.
 import {z} from 'zod'
-import {canSome, type Translate} from '#core'
-import {notFound, orNotFound} from '#lib'
-import {type ApiRequest, input, listOperation, output, readOperation} from '#services/api'
+import type {Translate} from '#core'
+import {orNotFound} from '#lib'
+import {type ApiRequest, input, listOperation, openDeclaredList, output, readOperation} from '#services/api'
 import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
 import type {AgendaItemState, MeetingState} from '../tables.ts'
-import {committeeParameter, dateCursorParameter, loadCommitteeChoices, readPageByDate} from './api-query.ts'
-import {type MeetingListRow, visibleMeeting, visibleMeetings} from './meeting.store.ts'
-import {meetingPath, meetingSubject, meetingsPath, meetingTones} from './meeting.ts'
+import {committeeParameter, dateCursorParameter, keyByLabels, loadCommitteeChoices} from './api-query.ts'
+import {meetingList} from './meeting.list.ts'
+import {type MeetingListRow, visibleMeeting} from './meeting.store.ts'
+import {meetingPath, meetingsPath, meetingTones} from './meeting.ts'
 import {loadLiveMeeting} from './meeting-file.ts'
 import {formatMeetingName} from './meeting-reading.ts'
 import {buildMeetingRow} from './meetings.page.ts'
-import {buildMeetingListSource} from './meetings.source.ts'
 
 const {text, date} = output
 
@@ -118,18 +118,11 @@ const listMeetings = listOperation({
   columns: {sort: ['number', ...countColumns], count: countColumns, dates: ['heldOn']},
   item: meetingItem,
   async open(request) {
-    const {deps, ability, query, t} = request
-    if (!canSome(ability, 'read', meetingSubject)) throw notFound()
-    const filter = {...(query.committee && {committeeId: query.committee}), ...(query.year && {year: query.year})}
+    const list = await openDeclaredList(meetingList, request)
+    const {t} = request
     return {
-      source: buildMeetingListSource(deps.db, request, filter),
-      readPage: () =>
-        readPageByDate(
-          'before',
-          query.before,
-          (range) => visibleMeetings(deps.db, ability, {...filter, ...range}),
-          ({heldOn}) => heldOn,
-        ),
+      ...list,
+      source: keyByLabels(list.source),
       present: (rows: readonly MeetingListRow[]) => ({items: rows.map((row) => presentMeetingItem(row, t))}),
     }
   },

@@ -1,10 +1,9 @@
 // The pages and printed papers of meetings.
 
-import {canSome, type Deps, translator} from '#core'
-import {notFound} from '#lib'
+import {type Deps, translator} from '#core'
 import {showDocument, showIssuedDocument, signerNote} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {listChangedSourceNotes} from '#services/proposed-texts'
 import {
   type Ctx,
@@ -15,11 +14,11 @@ import {
   redirectAfterChange,
   show,
 } from '#web'
-import {idFilter, readFilters, yearFilter} from '#web/fields'
 import {buildAgendaChangesNotice} from '../agenda/agenda-change.page.ts'
 import {listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {listUnsentMinutesLinks} from '../agenda/enclosure-check.ts'
 import {listUnreturnedCopies} from '../agenda/item-copy.store.ts'
+import {attendanceList} from '../attendance/attendance.list.ts'
 import {listItemIdsReceivedAfterEdition} from '../drafts.store.ts'
 import {listMinutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
 import {findItemFormToReview, findItemPathToReview} from '../offer/offer.texts.ts'
@@ -28,37 +27,21 @@ import {findRestrictedItemIds} from '../ties.store.ts'
 import {agendaTemplate, loadAgendaViewOptions} from './agenda.paper.ts'
 import {buildAttendanceSheet} from './attendance.paper.ts'
 import {invitationTemplate} from './invitation.paper.ts'
+import {meetingList} from './meeting.list.ts'
 import {meetingPage} from './meeting.page.ts'
-import {
-  listMeetingReplies,
-  listPermittedCommittees,
-  listUpcomingMeetings,
-  listYearsWithMeetings,
-  type MeetingRow,
-  meetingsPageSize,
-  visibleMeetings,
-} from './meeting.store.ts'
-import {calculateMeetingNoticeDeadline, isMeetingOver, meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
+import {listMeetingReplies, type MeetingRow} from './meeting.store.ts'
+import {calculateMeetingNoticeDeadline, isMeetingOver, meetingPath, meetingSubject} from './meeting.ts'
 import {loadFullMeetingData, loadLiveMeeting} from './meeting-file.ts'
 import {meetingFormRoutes, newMeetingRoutes} from './meeting-forms.routes.ts'
 import {canEditMeeting, meetingRequirements, requireEditableMeeting, requireVisibleMeeting} from './meeting-reading.ts'
-import {meetingsPage} from './meetings.page.ts'
-import {buildMeetingListSource} from './meetings.source.ts'
 import {liveMeetingPage} from './now.page.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
 const meetingRoute = meetingPath(':id')
 
 export function meetingRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: meetingsPath,
-    view: 'committee/meeting/index',
-    page: (ctx) => loadMeetings(ctx, deps),
-    sheet(ctx) {
-      const {source} = readListRequest(ctx, deps)
-      return buildListExport(ctx, deps, {title: 'meeting.exportName', source, event: 'committee.meetings.exported'})
-    },
-  })
+  serveList(router, deps, meetingList)
+  serveList(router, deps, attendanceList)
   newMeetingRoutes(router, deps)
   router.get(meetingRoute, (ctx) => showMeeting(ctx, deps))
   router.get(`${meetingRoute}/now`, (ctx) => showLiveMeeting(ctx, deps))
@@ -66,42 +49,6 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   router.get(`${meetingRoute}/invitation`, (ctx) => showInvitation(ctx, deps))
   router.get(`${meetingRoute}/attendance`, (ctx) => showAttendance(ctx, deps))
   meetingFormRoutes(router, deps)
-}
-
-function readListRequest(ctx: Ctx, deps: Deps) {
-  const reader = getPageViewerContext(ctx, deps)
-  if (!canSome(reader.ability, 'read', meetingSubject)) throw notFound()
-  const before = typeof ctx.query.before === 'string' ? ctx.query.before : ''
-  const {committee = null, year = null} = readFilters(ctx.query, {committee: idFilter, year: yearFilter})
-  const params = {
-    committeeId: committee,
-    year,
-    before: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(before) ? before : null,
-  }
-  const filter = {
-    ...(params.committeeId ? {committeeId: params.committeeId} : {}),
-    ...(params.year ? {year: params.year} : {}),
-  }
-  return {reader, params, filter, source: buildMeetingListSource(deps.db, reader, filter)}
-}
-
-async function loadMeetings(ctx: Ctx, deps: Deps) {
-  const {reader, params, filter, source} = readListRequest(ctx, deps)
-  const {ability, today} = reader
-  const [day, id] = params.before?.split(' ') ?? []
-  const list = await applyListSortAndGrouping(ctx, source, {pageSize: meetingsPageSize})
-  const rows = list.rows ?? (await visibleMeetings(deps.db, ability, {...filter, ...(day && id ? {day, id} : {})}))
-  const read = {
-    asked: params,
-    rows: rows.slice(0, meetingsPageSize),
-    more: rows.length > meetingsPageSize,
-    // Only the first page of the list shows the upcoming meetings.
-    next: params.before || list.rows ? [] : await listUpcomingMeetings(deps.db, ability, today, 3),
-    committees: await listPermittedCommittees(deps.db, ability, 'read'),
-    years: await listYearsWithMeetings(deps.db, ability),
-  }
-  const page = {...meetingsPage(read, reader), export: buildListExportLink(ctx, rows)}
-  return list.complete({...page, committees: list.keptIn(page.committees), years: list.keptIn(page.years)})
 }
 
 async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {

@@ -14,7 +14,7 @@ import {
   withEvents,
 } from '#core'
 import {meetingDraftEvents} from '../drafts.store.ts'
-import type {CommitteeTable, MeetingReplyTable, MeetingTable} from '../tables.ts'
+import type {CommitteeTable, MeetingReplyTable, MeetingState, MeetingTable} from '../tables.ts'
 import {meetingPath, meetingSubject} from './meeting.ts'
 
 /**
@@ -109,27 +109,35 @@ const selectMeetingListRows = (db: Reader) =>
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
     .select(['meeting.id', 'meeting.number', 'meeting.year', 'meeting.heldOn', 'meeting.startsAt', 'meeting.place'])
     .select(['meeting.state', 'meeting.electronic', 'meeting.committeeId', 'committee.name as committeeName'])
+    .select('meeting.members')
 
 export type MeetingListRow = Awaited<ReturnType<ReturnType<typeof selectMeetingListRows>['execute']>>[number]
 
-/** The number of meetings on a page. One more is read to find out whether there is another page. */
-export const meetingsPageSize = 30
-
 /**
- * The filters of the meeting list, all optional. `day` and `id` are the paging cursor: the date and ID of the last
+ * The filters of the meeting list. `day` and `id` are the paging cursor: the date and ID of the last
  * meeting on the previous page.
  */
-type MeetingFilter = {committeeId?: string; year?: number; day?: string; id?: string; limit?: number}
+type MeetingFilter = {
+  committeeId?: string
+  year?: number
+  state?: MeetingState
+  period?: {from: string; to: string}
+  day?: string
+  id?: string
+  limit: number
+}
 
 /** Lists one page of the meetings that the user may read, latest first. */
 export function visibleMeetings(
   db: Reader,
   ability: Ability,
-  {committeeId, year, day, id, limit = meetingsPageSize + 1}: MeetingFilter,
+  {committeeId, year, state, period, day, id, limit}: MeetingFilter,
 ): Promise<MeetingListRow[]> {
   let query = selectMeetingListRows(db).where(visible(ability, 'read', 'Meeting', 'meeting'))
   if (committeeId !== undefined) query = query.where('meeting.committeeId', '=', committeeId)
   if (year !== undefined) query = query.where('meeting.year', '=', year)
+  if (state) query = query.where('meeting.state', '=', state)
+  if (period) query = query.where('meeting.heldOn', '>=', period.from).where('meeting.heldOn', '<=', period.to)
   if (day !== undefined && id !== undefined)
     query = query
       .where('meeting.heldOn', '<=', day)

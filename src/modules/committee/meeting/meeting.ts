@@ -9,6 +9,7 @@ import type {MeetingState, MeetingTable} from '../tables.ts'
 export const meetingsPath = '/meetings'
 export const meetingPath = (id: string): string => `${meetingsPath}/${id}`
 export const pastMeetingPath = `${meetingsPath}/from-paper`
+export const attendancePath = `${meetingsPath}/attendance`
 export const invitationPath = (id: string): string => `${meetingPath(id)}/invitation`
 export const meetingRoomPath = (id: string): string => `${meetingPath(id)}/room`
 

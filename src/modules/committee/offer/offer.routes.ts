@@ -1,18 +1,8 @@
 import {canSome, type Deps, recordKinds, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound, once} from '#lib'
 import type {AgendaProposal, AgendaProposalKind} from '#services/agenda-offers'
-import {listRoutes} from '#services/lists'
-import {
-  type Ctx,
-  field,
-  formGroup,
-  getPageViewerContext,
-  type PageViewerContextWithActor,
-  pageHead,
-  parseQueryParams,
-  type Routes,
-  translatorFor,
-} from '#web'
+import {serveList} from '#services/lists'
+import {type Ctx, field, formGroup, parseQueryParams, type Routes, translatorFor} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {redirectToSavedItem} from '../agenda/item-reading.ts'
 import {type CommitteeRef, listUpcomingMeetings} from '../meeting/meeting.store.ts'
@@ -28,40 +18,9 @@ import {
   requireAgendaProposalKind,
   withdrawAgendaOffer,
 } from './offer.actions.ts'
+import {offerList} from './offer.list.ts'
 import {committeesOfProvince, type OfferRow} from './offer.store.ts'
 import {getAgendaProposalKinds, offerPath, offersPath, parseAffectedPeople} from './offer.ts'
-
-/**
- * Builds the page `/meetings/offers`, which lists the proposed agenda items that the secretary has not yet put on an
- * agenda.
- */
-function offersPage(
-  rows: readonly OfferRow[],
-  kinds: ReadonlyMap<string, AgendaProposalKind>,
-  reader: PageViewerContextWithActor,
-) {
-  const {t} = reader
-  return {
-    ...pageHead(t('offer.many'), {label: t('meeting.many'), href: meetingsPath}),
-    lead: t('offer.lead', {count: rows.length}),
-    items: rows.map((row) => ({
-      id: row.id,
-      title: row.title,
-      kind: t(kinds.get(row.subject)?.label ?? (row.memberName ? 'memberProposal.one' : 'offer.one')),
-      background: row.background,
-      proposal: row.memberName ? row.proposal : null,
-      note: row.note,
-      committee: row.committeeName,
-      by: row.memberName ?? row.recordedByName,
-      at: row.recordedAt,
-      place: `${offerPath(row.id)}/placing`,
-      refuse: `${offerPath(row.id)}/refusal`,
-    })),
-    next: null,
-    total: rows.length,
-    empty: {why: t('offer.none'), todo: t('offer.noneTodo'), action: null},
-  }
-}
 
 type OfferFormData = {
   subject: string
@@ -114,7 +73,7 @@ const maxMeetings = 50
 const keyOf = (name: string) => `offer.${name}`
 
 export function proposedAgendaItemRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: offersPath, view: 'committee/offer/index', page: (ctx) => loadOffers(ctx, deps)})
+  serveList(router, deps, offerList)
   departmentForms(router, deps)
   secretaryForms(router, deps)
 }
@@ -245,14 +204,6 @@ const recordPath = (deps: Deps, {subject, subjectId}: {subject: string; subjectI
 function loadSecretaryOffers({state: {caller}}: Ctx, {db, clock}: Deps): Promise<OfferRow[]> {
   if (!canSome(caller.ability, 'edit', 'Committee')) throw notFound()
   return listAgendaProposalsForSecretary({db, today: clock.today()}, caller)
-}
-
-async function loadOffers(ctx: Ctx, deps: Deps) {
-  return offersPage(
-    await loadSecretaryOffers(ctx, deps),
-    getAgendaProposalKinds(deps.modules),
-    getPageViewerContext(ctx, deps),
-  )
 }
 
 async function loadOfferFormData(ctx: Ctx, deps: Deps, kinds: OfferFormData['kinds']): Promise<OfferFormData> {

@@ -1,9 +1,9 @@
 // รายงานผลการสอดส่องรอบ 6 เดือน: the half-yearly report of a committee of good governance, drawn from its records.
 import {translator} from '#core'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
+import type {CommitteeTable} from '../tables.ts'
 import {addresseeName, formatHandwrittenChangesNote} from './letter.page.ts'
 import {filterVisitsWithUnreportedFindings, type LetterWithDocument} from './letter.ts'
-import type {OversightPlan} from './oversight.page.ts'
 import {oversightYearPath, splitVisitorNames} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
@@ -21,7 +21,11 @@ function halfYearRange(year: number, half: FiscalYearHalf): {from: Day; to: Day}
  * The data for a committee's half-yearly oversight report. `projects`, `visits` and `letters` are not filtered by date
  * yet. The report itself selects those that fall in its half year.
  */
-export type HalfYearReportData = Omit<OversightPlan, 'years' | 'letters'> & {
+export type HalfYearReportData = {
+  committee: CommitteeTable
+  year: number
+  projects: readonly OversightProjectTable[]
+  visits: readonly OversightVisitTable[]
   letters: readonly LetterWithDocument[]
   half: FiscalYearHalf
   chair: string | null

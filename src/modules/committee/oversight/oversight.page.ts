@@ -5,18 +5,11 @@ import {confirmButton, fact, type PageViewerContext, type PageViewerContextWithA
 import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {buildDraftLetterView, buildOversightLetterView, describeReportingDuty} from './letter.page.ts'
-import {filterVisitsWithUnreportedFindings, type LetterWithDocument} from './letter.ts'
+import type {LetterWithDocument} from './letter.ts'
 import {canReadLetterAnswers, listVisitRemarks, visitRemarkSubject} from './oversight.store.ts'
-import {
-  oversightPlanPath,
-  oversightYearPath,
-  projectPath,
-  projectSubject,
-  splitVisitorNames,
-  visitSubject,
-} from './oversight.ts'
+import {oversightYearPath, projectPath, projectSubject, splitVisitorNames, visitSubject} from './oversight.ts'
 import {canWithdrawVisitRemark} from './remark.actions.ts'
-import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
+import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 /** Whether the user may edit the committee's oversight records. */
 export const mayEditOversight = (
@@ -25,97 +18,8 @@ export const mayEditOversight = (
 ): boolean => can(ability, 'edit', projectSubject, {committeeId: id, unitId})
 
 /** Whether the committee is still open and the user may edit its oversight records. */
-const canEditOversightNow = (committee: CommitteeTable, reader: PageViewerContext): boolean =>
+export const canEditOversightNow = (committee: CommitteeTable, reader: PageViewerContext): boolean =>
   committee.closedOn === null && mayEditOversight(committee, reader)
-
-export type OversightPlan = {
-  committee: CommitteeTable
-  year: number
-  /** The fiscal years that have a plan, plus the year being shown. */
-  years: readonly number[]
-  projects: readonly OversightProjectTable[]
-  visits: readonly OversightVisitTable[]
-  letters: readonly OversightLetterTable[]
-}
-
-/** Builds `/committees/:id/oversight`, the list of projects in a fiscal year's oversight plan. */
-export function planPage(
-  {committee, year, years, projects, visits, letters}: OversightPlan,
-  reader: PageViewerContext,
-) {
-  const {t} = reader
-  const path = oversightPlanPath(committee.id)
-  const add = canEditOversightNow(committee, reader) ? `${path}/new?year=${year}` : null
-  const visited = Map.groupBy(visits, ({projectId}) => projectId)
-  return {
-    ...pageHead(t('oversight.title'), ...committeeCrumbs(committee, t)),
-    lead: t('oversight.lead', {year, count: projects.length, visited: visited.size}),
-    add,
-    menu: ([1, 2] as const).map((half) => ({
-      label: t(`oversight.report.half${half}`, {year}),
-      href: `${path}/report?year=${year}&half=${half}`,
-      icon: 'printer',
-    })),
-    tabsLabel: t('oversight.field.fiscalYear'),
-    tabs: years.map((each) => ({
-      label: t('oversight.year', {year: each}),
-      href: oversightYearPath(committee.id, each),
-      current: each === year,
-    })),
-    items: projects.map((project) => {
-      const own = visited.get(project.id) ?? []
-      return {
-        id: project.id,
-        href: projectPath(project.id),
-        name: project.name,
-        agency: project.agency,
-        budgetSource: project.budgetSource,
-        budget: project.budget,
-        visits: own.length,
-        lastVisit: own[0]?.visitedOn ?? null,
-        badge: pendingWorkBadge(
-          own,
-          letters.filter(({projectId}) => projectId === project.id),
-          t,
-        ),
-      }
-    }),
-    empty: {
-      why: t('oversight.none', {year}),
-      todo: add ? t('oversight.noneTodo') : null,
-      action: add ? {label: t('oversight.choose.title'), href: add} : null,
-    },
-  }
-}
-
-/**
- * Builds links to the monitored projects that have outstanding work: a site visit's finding that must be reported, or a
- * letter that awaits an answer.
- */
-export const listUnfinishedProjects = (
-  {projects, visits, letters}: Pick<OversightPlan, 'projects' | 'visits' | 'letters'>,
-  t: Translate,
-) =>
-  projects.flatMap(({id, name, fiscalYear: year}) => {
-    const isOwn = ({projectId}: {projectId: string}) => projectId === id
-    const badge = pendingWorkBadge(visits.filter(isOwn), letters.filter(isOwn), t)
-    return badge ? [{label: name, note: `${t('list.ofYear', {year})} · ${badge.label}`, href: projectPath(id)}] : []
-  })
-
-/**
- * Builds the badge that shows a project's outstanding work: a site visit's finding has to be reported, or a letter
- * still awaits its answer.
- */
-function pendingWorkBadge(
-  visits: readonly OversightVisitTable[],
-  letters: readonly OversightLetterTable[],
-  t: Translate,
-) {
-  if (filterVisitsWithUnreportedFindings(visits, letters).length > 0)
-    return {tone: 'attention', label: t('oversight.mustTell')}
-  const open = letters.filter(({answeredOn}) => answeredOn === null)
-  return open.length > 0 ? {tone: 'info', label: t('oversight.awaitsAnswer')} : null
-}
 
 type ProjectPageData = {
   committee: CommitteeTable

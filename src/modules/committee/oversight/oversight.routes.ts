@@ -1,10 +1,10 @@
-import {type Ability, can, type Deps, type Translate, translator} from '#core'
+import {type Ability, type Deps, type Translate, translator} from '#core'
 import {forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {showDocument} from '#services/documents'
 import {listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -14,13 +14,11 @@ import {
   formGroup,
   getPageViewerContext,
   idParam,
-  loadPriorYearBacklogCard,
   type Routes,
   show,
   withdrawalForm,
 } from '#web'
 import {choiceFilter, readFilters, readYearFilter} from '#web/fields'
-import {loadRequestedCommittee} from '../committee/committee.routes.ts'
 import {committees} from '../committee/committee.store.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
 import {listCommitteeMembersOn} from '../committee/member.store.ts'
@@ -48,22 +46,10 @@ import {
   validateOversightVisit,
 } from './oversight.fields.ts'
 import {oversightDateOrder} from './oversight.invariants.ts'
+import {oversightProjectList, requireOversightCommittee} from './oversight.list.ts'
+import {loadVisitRemarkViews, mayEditOversight, projectPage} from './oversight.page.ts'
+import {canReadLetterAnswers, listOversightProjects, listOversightVisits, visibleProject} from './oversight.store.ts'
 import {
-  listUnfinishedProjects,
-  loadVisitRemarkViews,
-  mayEditOversight,
-  planPage,
-  projectPage,
-} from './oversight.page.ts'
-import {
-  canReadLetterAnswers,
-  listOversightPlanYears,
-  listOversightProjects,
-  listOversightVisits,
-  visibleProject,
-} from './oversight.store.ts'
-import {
-  isOversightCommittee,
   oversightPlanPath,
   oversightYearPath,
   projectPath,
@@ -96,7 +82,7 @@ export const createOversightProjectFormGroup = (router: Routes, deps: Deps) =>
   })
 
 export function oversightRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: planRoute, view: 'committee/oversight/index', page: (ctx) => loadPlan(ctx, deps)})
+  serveList(router, deps, oversightProjectList)
   const planForm = formGroup(router, deps, {
     messages: 'oversight',
     keyOf,
@@ -176,39 +162,8 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/**
- * Loads the committee in the URL. Throws not-found unless it is a good governance committee whose projects the user may
- * read.
- */
-async function requireOversightCommittee(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
-  const committee = await loadRequestedCommittee(ctx, deps)
-  const {id: committeeId, unitId} = committee
-  if (!isOversightCommittee(committee) || !can(ctx.state.caller.ability, 'read', projectSubject, {committeeId, unitId}))
-    throw notFound()
-  return committee
-}
-
 function requestedYear(ctx: Ctx, deps: Deps): number {
   return readYearFilter(ctx.query) ?? fiscalYearOf(deps.clock.today())
-}
-
-async function loadPlan(ctx: Ctx, deps: Deps) {
-  const committee = await requireOversightCommittee(ctx, deps)
-  const reader = getPageViewerContext(ctx, deps)
-  const year = requestedYear(ctx, deps)
-  const planned = await listOversightPlanYears(deps.db, reader.ability, committee.id)
-  const years = [...new Set([year, fiscalYearOf(reader.today), ...planned])].sort((a, b) => b - a)
-  const all = await listOversightProjects(deps.db, reader.ability, {committeeId: committee.id, fiscalYear: null})
-  const withWork = async (projects: typeof all) => ({
-    projects,
-    visits: await listOversightVisits(deps.db, reader.ability, pluckIds(projects)),
-    letters: await listSentOversightLetters(deps.db, pluckIds(projects)),
-  })
-  const plan = await withWork(all.filter(({fiscalYear}) => fiscalYear === year))
-  const earlier = await loadPriorYearBacklogCard(year, reader, async () =>
-    listUnfinishedProjects(await withWork(all.filter(({fiscalYear}) => fiscalYear < year)), reader.t),
-  )
-  return {...planPage({committee, year, years, ...plan}, reader), earlier}
 }
 
 const redactUnreadableAnswers = (ability: Ability, letters: readonly OversightLetterTable[], t: Translate) =>

@@ -69,17 +69,6 @@ export function listOversightProjects(
   return (fiscalYear === null ? own : own.where('fiscalYear', '=', fiscalYear)).execute()
 }
 
-/** Fiscal years that have a plan, the latest first. */
-export async function listOversightPlanYears(db: Reader, ability: Ability, committeeId: string): Promise<number[]> {
-  const rows = await selectPlannedProjects(db, readableProjectCondition(ability))
-    .select('fiscalYear')
-    .distinct()
-    .where('committeeId', '=', committeeId)
-    .orderBy('fiscalYear', 'desc')
-    .execute()
-  return rows.map(({fiscalYear}) => fiscalYear)
-}
-
 export const visibleProject = (db: Reader, ability: Ability, id: string): Promise<OversightProjectTable | undefined> =>
   selectPlannedProjects(db, readableProjectCondition(ability)).selectAll().where('id', '=', id).executeTakeFirst()
 

@@ -1,19 +1,19 @@
 // The API operations that list and read resolutions. A program never gets the resolution of a secret item.
 import {z} from 'zod'
-import {can, canSome, type Translate} from '#core'
+import {can, type Translate} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {type ApiRequest, input, listOperation, output, readOperation} from '#services/api'
+import {type ApiRequest, input, listOperation, openDeclaredList, output, readOperation} from '#services/api'
 import {findVisibleAgendaItem} from '../agenda/agenda-item.store.ts'
 import {agendaItemKinds, agendaItemPath} from '../agenda/agenda-item.ts'
-import {committeeParameter, dateCursorParameter, loadCommitteeChoices, readPageByDate} from '../meeting/api-query.ts'
+import {committeeParameter, dateCursorParameter, keyByLabels, loadCommitteeChoices} from '../meeting/api-query.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {listResolutionTasks, resolutions} from '../resolution/resolution.store.ts'
 import {resolutionPath, resolutionSubject} from '../resolution/resolution.ts'
 import {formatResolutionText, hasVoteCount} from '../resolution/resolution-wording.ts'
 import {voteMethods} from '../resolution/vote.ts'
-import {buildResolutionListSource} from './register.source.ts'
-import {type ResolutionRow, visibleResolutions} from './register.store.ts'
+import type {ResolutionRow} from './register.store.ts'
 import {resolutionsPath} from './register.ts'
+import {resolutionList} from './resolution.list.ts'
 
 const {text, date} = output
 
@@ -59,7 +59,7 @@ const resolution = resolutionItem
   })
   .meta({id: 'Resolution'})
 
-const presentResolutionItem = (row: ResolutionRow, t: Translate): z.output<typeof resolutionItem> => ({
+const presentResolutionItem = (row: Omit<ResolutionRow, 'kind'>, t: Translate): z.output<typeof resolutionItem> => ({
   id: row.id,
   href: agendaItemPath({id: row.itemId, meetingId: row.meetingId}),
   title: row.title,
@@ -108,19 +108,11 @@ const listResolutions = listOperation({
   columns: {sort: ['title', 'meeting', ...countColumns], count: countColumns, dates: ['resolvedOn']},
   item: resolutionItem,
   async open(request) {
-    const {deps, ability, t} = request
-    const {q = '', committee, kind, after} = request.query
-    if (!canSome(ability, 'read', resolutionSubject)) throw notFound()
-    const filter = {text: q.trim(), secrecy: 'open', ...(committee && {committeeId: committee}), ...(kind && {kind})}
+    const list = await openDeclaredList(resolutionList, request)
+    const {t} = request
     return {
-      source: buildResolutionListSource(deps.db, request, filter),
-      readPage: () =>
-        readPageByDate(
-          'after',
-          after,
-          (range) => visibleResolutions(deps.db, ability, {...filter, ...range}),
-          ({resolvedOn}) => resolvedOn,
-        ),
+      ...list,
+      source: keyByLabels(list.source),
       present: (rows: readonly ResolutionRow[]) => ({items: rows.map((row) => presentResolutionItem(row, t))}),
     }
   },

@@ -4,7 +4,7 @@ import {tasksReadableCondition} from '../resolution/resolution.store.ts'
 import {findCandidateResolutionDates} from './search.store.ts'
 
 /** The number of resolutions on a page. One more is read to find out whether there is another page. */
-export const resolutionsPageSize = 50
+const resolutionsPageSize = 50
 
 /**
  * The filters of the resolution list, all optional. `kind` is the type of the agenda item, and `secrecy` is its
@@ -30,7 +30,8 @@ function selectResolutions(db: Reader, ability: Ability, question: ResolutionQue
     .innerJoin('committee', 'committee.id', 'resolution.committeeId')
     .select(['resolution.id', 'resolution.itemId', 'resolution.meetingId', 'resolution.text', 'resolution.carried'])
     .select(['resolution.instead', 'resolution.way', 'resolution.resolvedOn', 'resolution.committeeId'])
-    .select(['agendaItem.title', 'meeting.number', 'meeting.year'])
+    .select(['resolution.votesFor', 'resolution.votesAgainst', 'resolution.abstained'])
+    .select(['agendaItem.title', 'agendaItem.kind', 'meeting.number', 'meeting.year'])
     .select('committee.name as committeeName')
     .where(visible(ability, 'read', 'Resolution', 'resolution'))
   if (committeeId !== undefined) query = query.where('resolution.committeeId', '=', committeeId)
@@ -106,20 +107,19 @@ const selectVisibleTasks = (db: Reader, ability: Ability) =>
     .innerJoin('agendaItem', 'agendaItem.id', 'resolutionTask.itemId')
     .innerJoin('committee', 'committee.id', 'resolutionTask.committeeId')
     .selectAll('resolutionTask')
-    .select(['agendaItem.title', 'agendaItem.meetingId', 'committee.name as committeeName'])
+    .select(['agendaItem.title', 'agendaItem.meetingId', 'resolution.resolvedOn', 'committee.name as committeeName'])
     .where(tasksReadableCondition(ability))
 
-/** Lists unfinished tasks by due date, with tasks that have no due date last. */
-export const listOpenResolutionTasks = (db: Reader, ability: Ability, maxRows: number) =>
+/** Lists tasks by due date, with tasks that have no due date last. */
+export const listVisibleResolutionTasks = (db: Reader, ability: Ability, which: 'open' | 'done' | 'all') =>
   selectVisibleTasks(db, ability)
-    .where('resolutionTask.doneOn', 'is', null)
+    .$if(which !== 'all', (query) => query.where('resolutionTask.doneOn', which === 'open' ? 'is' : 'is not', null))
     .orderBy(sql`case when resolution_task.due_on is null then 1 else 0 end`)
     .orderBy('resolutionTask.dueOn')
     .orderBy('resolutionTask.id')
-    .limit(sql.lit(maxRows))
     .execute()
 
-export type ResolutionTaskRow = Awaited<ReturnType<typeof listOpenResolutionTasks>>[number]
+export type ResolutionTaskRow = Awaited<ReturnType<typeof listVisibleResolutionTasks>>[number]
 
 export const findVisibleResolutionTask = (db: Reader, ability: Ability, id: string) =>
   selectVisibleTasks(db, ability).where('resolutionTask.id', '=', id).executeTakeFirst()

@@ -1,4 +1,5 @@
 // The paths of the resolution register (ทะเบียนมติ): searchable resolutions, and the tasks that follow from them.
+import type {Translate} from '#core'
 
 export const resolutionsPath = '/resolutions'
 export const resolutionTasksPath = `${resolutionsPath}/tasks`
@@ -6,3 +7,9 @@ export const resolutionTaskPath = (id: string): string => `${resolutionTasksPath
 export const sharedTaskCorrectionPath = (id: string): string => `${resolutionTaskPath(id)}/correction/all`
 /** The path of the form that chooses which resolution a draft order cites. */
 export const orderResolutionCitationPath = (orderId: string): string => `${resolutionsPath}/citations/${orderId}`
+
+export const buildRegisterTabs = (current: string, t: Translate) =>
+  [
+    {label: t('resolutions.title'), href: resolutionsPath},
+    {label: t('resolutions.tasks.title'), href: resolutionTasksPath},
+  ].map((tab) => ({...tab, current: tab.href === current}))

@@ -1,10 +1,10 @@
 import {can, type Deps, translator} from '#core'
 import {notFound, pluckIds} from '#lib'
 import {showDocument} from '#services/documents'
-import {listRoutes} from '#services/lists'
+import {sendSpreadsheetExport} from '#services/lists'
 import {findUnrecordedPeriod} from '#services/settings'
 import {buddhistEraYearOffset, dayFromParts} from '#thai'
-import {type Ctx, getPageViewerContext, type Routes, translatorFor} from '#web'
+import {type Ctx, getPageViewerContext, type Routes, show, translatorFor} from '#web'
 import {readYearFilter} from '#web/fields'
 import {loadRequestedCommittee} from '../committee/committee.routes.ts'
 import {listCommitteeSeats} from '../committee/member.store.ts'
@@ -28,11 +28,13 @@ import {countMemberAttendance, statisticsPath} from './statistics.ts'
 const statisticsRoute = statisticsPath(':id')
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: statisticsRoute,
-    view: 'committee/statistics/show',
-    page: async (ctx) => statisticsPage(await readStatistics(ctx, deps), getPageViewerContext(ctx, deps)),
-    sheet: async (ctx) => statisticsSheet(await readStatistics(ctx, deps), getPageViewerContext(ctx, deps)),
+  router.get(statisticsRoute, async (ctx) => {
+    const page = statisticsPage(await readStatistics(ctx, deps), getPageViewerContext(ctx, deps))
+    show(ctx, deps, 'committee/statistics/show', page)
+  })
+  router.get(`${statisticsRoute}/export.xlsx`, async (ctx) => {
+    const sheet = statisticsSheet(await readStatistics(ctx, deps), getPageViewerContext(ctx, deps))
+    await sendSpreadsheetExport(ctx, deps, sheet)
   })
   router.get(`${statisticsRoute}/print`, async (ctx) => {
     const reader = {...getPageViewerContext(ctx, deps), lang: 'th' as const, t: translator('th')}

@@ -1,6 +1,7 @@
 // A committee's annual meeting statistics (สถิติการประชุมประจำปี): attendance, the agenda items dealt with, and the
 // resulting tasks.
 import type {Day} from '#thai'
+import {classifyPresence} from '../attendance/attendance.ts'
 import {committeePath} from '../committee/committee.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
@@ -29,15 +30,14 @@ export function countMemberAttendance(meetings: readonly HeldMeeting[]): MemberA
     for (const {id, officialId, name, capacity} of seats.filter(({counts}) => counts)) {
       const key = officialId ?? name
       const {of = 0, himself = 0, substituted = 0} = totals.get(key) ?? {}
-      const own = stays.filter(({memberId}) => memberId === id)
-      const cameInPerson = own.some(({substitute}) => substitute === null)
+      const presence = classifyPresence(id, stays, false)
       totals.set(key, {
         seatId: id,
         name,
         capacity,
         of: of + 1,
-        himself: himself + Number(cameInPerson),
-        substituted: substituted + Number(own.length > 0 && !cameInPerson),
+        himself: himself + Number(presence === 'present'),
+        substituted: substituted + Number(presence === 'proxy'),
       })
     }
   return [...totals.values()]

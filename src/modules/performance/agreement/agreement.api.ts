@@ -1,13 +1,13 @@
 // The API operations that read performance agreements and their scores.
 import {z} from 'zod'
-import {canSome} from '#core'
-import {notFound, orNotFound, pluckIds} from '#lib'
-import {type ApiRequest, apiPageSize, input, listOperation, output, readOperation} from '#services/api'
+import {orNotFound, pluckIds} from '#lib'
+import {type ApiRequest, input, listOperation, openDeclaredList, output, readOperation} from '#services/api'
 import {fiscalYearOf} from '#thai'
 import {loadOfficeAgreementScores} from '../dashboard/province-scores.ts'
 import {type ScoredAgreement, scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
 import {dashboardPath, loadAgreementYearContext} from '../dashboard/year-context.ts'
+import {toPoints} from '../decimal.ts'
 import {agreementFrameworks, agreementLevels, frameworkName, scoringScales} from '../framework/framework.ts'
 import {
   indicatorFields,
@@ -15,7 +15,6 @@ import {
   period,
   presentIndicator,
   presentIndicatorResult,
-  toPoints,
 } from '../indicator/indicator.api.ts'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
@@ -24,10 +23,10 @@ import {listReadableResults} from '../report/report.read.ts'
 import {listAgreementReports} from '../report/report.store.ts'
 import {getReportProgress} from '../report/report.ts'
 import {buildPendingReportsList} from '../report/waiting.ts'
-import {type AgreementWithUnitName, countAgreements, findVisibleAgreement, searchAgreements} from './agreement.store.ts'
+import {agreementList} from './agreement.list.ts'
+import {type AgreementWithUnitName, findVisibleAgreement} from './agreement.store.ts'
 import {agreementPath, agreementsPath, agreementTitle, isAgreementInForce} from './agreement.ts'
 import {agreementFilterStates} from './agreements.page.ts'
-import {createAgreementListSource} from './agreements.source.ts'
 import {loadOutstandingWork} from './outstanding-work.ts'
 
 const {text, href} = output
@@ -137,20 +136,12 @@ const query = {
 }
 
 async function openAgreementList(request: ApiRequest<typeof query>) {
-  const {deps, ability, today} = request
-  if (!canSome(ability, 'read', 'Agreement')) throw notFound()
+  const {deps, today} = request
+  const list = await openDeclaredList(agreementList, request)
   const {year: fiscalYear = fiscalYearOf(today), ...others} = request.query
-  const {framework = null, state = null, q = '', after = null} = others
-  const filter = {fiscalYear, framework, state, text: q.trim()}
   const showsOpenWork = fiscalYear === fiscalYearOf(today) && Object.keys(others).length === 0
   return {
-    source: createAgreementListSource(deps.db, request, filter),
-    async readPage() {
-      const found = await searchAgreements(deps.db, ability, {...filter, after, most: apiPageSize + 1})
-      const rows = found.slice(0, apiPageSize)
-      const last = found.length > apiPageSize && rows.at(-1)
-      return {rows, total: await countAgreements(deps.db, ability, filter), next: last ? {after: last.id} : null}
-    },
+    ...list,
     async present(rows: readonly AgreementWithUnitName[]) {
       const scored = await loadScores(request, rows)
       const open = showsOpenWork ? await loadOutstandingWork(deps.db, fiscalYear, request) : null

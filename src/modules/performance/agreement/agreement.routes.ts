@@ -1,29 +1,19 @@
 import {type Caller, can, canSome, type Deps} from '#core'
-import {forbidden, idPattern, notFound, once, pluckIds} from '#lib'
+import {forbidden, once} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {listPartySignatures} from '#services/approvals'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {listPaperEntries} from '#services/signatures'
 import {fiscalYearOf} from '#thai'
-import {
-  buildUnfinishedWorkLinks,
-  type Ctx,
-  formGroup,
-  getPageViewerContext,
-  loadRecordPanels,
-  parseQueryParams,
-  type Routes,
-  show,
-} from '#web'
-import {choiceFilter, readFilters, readYearFilter, yearFilter} from '#web/fields'
+import {type Ctx, formGroup, getPageViewerContext, loadRecordPanels, parseQueryParams, type Routes, show} from '#web'
+import {readYearFilter} from '#web/fields'
 import {listApprovalRequestsWithAccess} from '../approval-requests.store.ts'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
-import {findAgreementClosingUrl} from '../closing/closing.store.ts'
 import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
-import {type AgreementLevel, agreementFrameworks, agreementLevels, frameworkName} from '../framework/framework.ts'
+import {type AgreementLevel, agreementLevels, frameworkName} from '../framework/framework.ts'
 import {loadIndicatorBaselines} from '../indicator/baseline.store.ts'
 import {findAgreementDraft} from '../indicator/indicator.actions.ts'
 import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
@@ -31,32 +21,15 @@ import {listReadableResults} from '../report/report.read.ts'
 import {listAgreementReports} from '../report/report.store.ts'
 import {draftAgreement} from './agreement.actions.ts'
 import {newAgreementFields} from './agreement.fields.ts'
+import {agreementList} from './agreement.list.ts'
 import {agreementPage} from './agreement.page.ts'
-import {countAgreements, listAgreementYears, searchAgreements} from './agreement.store.ts'
 import {agreementKinds, agreementPath, agreementSubject, agreementsPath, isPersonalAgreementLevel} from './agreement.ts'
-import {agreementFilterStates, agreementsPage} from './agreements.page.ts'
-import {createAgreementListSource} from './agreements.source.ts'
 import {listAgreementChanges} from './change.store.ts'
 import {loadRequestedAgreement} from './load-agreement.routes.ts'
-import {loadOutstandingWork} from './outstanding-work.ts'
 import {createAgreementPartyFinder} from './parties.ts'
 
-const pageSize = 50
-
 export function agreementRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: agreementsPath,
-    view: 'performance/agreement/index',
-    page: (ctx) => loadAgreements(ctx, deps),
-    sheet(ctx) {
-      const {source} = readListRequest(ctx, deps)
-      return buildListExport(ctx, deps, {
-        title: 'agreement.exportName',
-        source,
-        event: 'performance.agreements.list-exported',
-      })
-    },
-  })
+  serveList(router, deps, agreementList)
   const form = formGroup(router, deps, {
     messages: 'agreement',
     keyOf: () => 'agreement.new',
@@ -94,58 +67,6 @@ export function agreementRoutes(router: Routes, deps: Deps): void {
 
 const requestedYear = (ctx: Ctx, deps: Deps): number =>
   readYearFilter(parseQueryParams(ctx)) ?? fiscalYearOf(deps.clock.today())
-
-function readListRequest(ctx: Ctx, deps: Deps) {
-  const reader = getPageViewerContext(ctx, deps)
-  if (!canSome(reader.ability, 'read', 'Agreement')) throw notFound()
-  const {q = '', after = '', ...query} = parseQueryParams(ctx)
-  const {framework = null, state = null} = readFilters(query, {
-    year: yearFilter,
-    framework: choiceFilter(agreementFrameworks.map((each) => each.framework)),
-    state: choiceFilter(agreementFilterStates),
-  })
-  const filter = {
-    fiscalYear: requestedYear(ctx, deps),
-    framework,
-    state,
-    text: q.trim().slice(0, 100),
-  }
-  return {reader, filter, after, source: createAgreementListSource(deps.db, reader, filter)}
-}
-
-async function loadAgreements(ctx: Ctx, deps: Deps) {
-  const {reader, filter, after, source} = readListRequest(ctx, deps)
-  const {ability} = reader
-  const place = idPattern.test(after) ? after : null
-  const agreed = await listAgreementYears(deps.db, ability)
-  const list = await applyListSortAndGrouping(ctx, source, {pageSize})
-  const found =
-    list.rows ??
-    (agreed.includes(filter.fiscalYear)
-      ? await searchAgreements(deps.db, ability, {...filter, after: place, most: pageSize + 1})
-      : [])
-  const rows = found.slice(0, pageSize)
-  const scored =
-    rows.length > 0
-      ? scoreAgreements(await loadAgreementScoringData(deps.db, ability, {ids: pluckIds(rows)}), reader.today)
-      : []
-  const years = [...new Set([filter.fiscalYear, ...agreed])].sort((a, b) => b - a)
-  const total =
-    list.total ?? (!place && found.length <= pageSize ? found.length : await countAgreements(deps.db, ability, filter))
-  const data = {rows, scored, years, filter, after: place, more: found.length > pageSize, total}
-  const isWhole = !list.rows && !place && !filter.text && !filter.state && !filter.framework
-  const isPresent = filter.fiscalYear === fiscalYearOf(reader.today)
-  const open =
-    isWhole && isPresent && agreed.length > 0
-      ? await loadOutstandingWork(deps.db, filter.fiscalYear, reader)
-      : {waiting: null, earlier: null}
-  const closing = agreed.includes(filter.fiscalYear)
-    ? await findAgreementClosingUrl(deps.db, ability, filter.fiscalYear)
-    : null
-  const page = {...agreementsPage(data, reader), export: buildListExportLink(ctx, rows)}
-  const quickFilters = buildUnfinishedWorkLinks(open.waiting, open.earlier)
-  return list.complete({...page, years: list.keptIn(page.years), ...open, quickFilters, closing})
-}
 
 /**
  * Lists the active units and the types of agreement for which the user may create a draft. An official without a role

@@ -71,7 +71,8 @@ export const visibleAgreementIds = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'read', 'Agreement', 'agreement'))
 
 export type AgreementFilter = {
-  fiscalYear: number
+  /** Null stands for all years. */
+  fiscalYear: number | null
   framework: string | null
   state: AgreementState | null
   text: string
@@ -82,9 +83,8 @@ const selectFilteredAgreements = (
   ability: Ability,
   {fiscalYear, framework, state, text}: AgreementFilter,
 ) => {
-  let query = selectAgreementsWithUnitName(db)
-    .where('agreement.fiscalYear', '=', fiscalYear)
-    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+  let query = selectAgreementsWithUnitName(db).where(visible(ability, 'read', 'Agreement', 'agreement'))
+  if (fiscalYear) query = query.where('agreement.fiscalYear', '=', fiscalYear)
   if (framework) query = query.where('agreement.framework', '=', framework)
   query = state ? query.where('agreement.state', '=', state) : query.where('agreement.state', '<>', 'cancelled')
   if (!text) return query

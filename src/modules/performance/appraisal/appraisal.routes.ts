@@ -1,13 +1,12 @@
 import {canSome, type Deps} from '#core'
-import {forbidden, idPattern, pluckIds} from '#lib'
+import {forbidden, pluckIds} from '#lib'
 import {loadFormerNameParts, loadFormerOfficialNames, loadFormerUnitNames} from '#modules/personnel'
 import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {findOfficeHolderOn} from '#services/signatures'
 import type {Day} from '#thai'
 import {type Ctx, formGroup, getPageViewerContext, loadRecordPanels, parseQueryParams, type Routes, show} from '#web'
-import {choiceFilter, readFilters} from '#web/fields'
 import {reviewAppraisal} from './appraisal.actions.ts'
 import {type AppraisalContent, appraisalPage} from './appraisal.page.ts'
 import {appraisalDocument} from './appraisal.paper.ts'
@@ -22,30 +21,21 @@ import {
 import {
   appraisalFormPath,
   appraisalResultSubject,
-  appraisalSegmentSubject,
   appraisalSubject,
-  appraisalsToAssessPath,
   appraisalsToReviewPath,
   bulkAppraisalReviewPath,
   parseAppraisalIdVersionPairs,
 } from './appraisal.ts'
 import {appraisalFormRoutes, loadRequestedAppraisal} from './appraisal-form.routes.ts'
-import {appraisalsToAssessPage, appraisalsToReviewPage, buildNextAppraiseeLink} from './tasks.page.ts'
-import {findNextAppraisalSegmentToAssess, listAppraisalSegmentsToAssess, listAppraisalsToReview} from './tasks.store.ts'
+import {appraisalsToAssessList, appraisalsToReviewList} from './tasks.list.ts'
+import {buildNextAppraiseeLink} from './tasks.page.ts'
+import {findNextAppraisalSegmentToAssess} from './tasks.store.ts'
 
 const appraisalRoutePattern = appraisalFormPath(':id')
 
 export function appraisalRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: appraisalsToAssessPath,
-    view: 'performance/appraisal/tasks',
-    page: (ctx) => loadAssessments(ctx, deps),
-  })
-  listRoutes(router, deps, {
-    path: appraisalsToReviewPath,
-    view: 'performance/appraisal/tasks',
-    page: (ctx) => loadReviews(ctx, deps),
-  })
+  serveList(router, deps, appraisalsToAssessList)
+  serveList(router, deps, appraisalsToReviewList)
   formGroup(router, deps, {messages: 'appraisal', back: () => appraisalsToReviewPath})('agreement', {
     postTo: bulkAppraisalReviewPath,
     load(ctx) {
@@ -125,28 +115,4 @@ async function loadHistory(ctx: Ctx, deps: Deps, id: string) {
   const result = await loadTimeline(deps, caller, appraisalResultSubject, id, lang)
   const events = [...form.events, ...result.events].sort((a, b) => b.at.localeCompare(a.at))
   return {events, all: form.all}
-}
-
-const readPageCursor = (ctx: Ctx): string | null => {
-  const {after = ''} = parseQueryParams(ctx)
-  return idPattern.test(after) ? after : null
-}
-
-async function loadAssessments(ctx: Ctx, deps: Deps) {
-  const reader = getPageViewerContext(ctx, deps)
-  if (!canSome(reader.ability, 'assess', appraisalSegmentSubject)) throw forbidden()
-  const params = {
-    done: readFilters(parseQueryParams(ctx), {show: choiceFilter(['done'])}).show === 'done',
-    after: readPageCursor(ctx),
-  }
-  const rows = await listAppraisalSegmentsToAssess(deps.db, reader.ability, params)
-  return appraisalsToAssessPage(rows, params, reader)
-}
-
-async function loadReviews(ctx: Ctx, deps: Deps) {
-  const reader = getPageViewerContext(ctx, deps)
-  if (!canSome(reader.ability, 'review', appraisalSubject)) throw forbidden()
-  const after = readPageCursor(ctx)
-  const rows = await listAppraisalsToReview(deps.db, reader.ability, after)
-  return appraisalsToReviewPage(rows, after, reader)
 }

@@ -17,7 +17,7 @@ import type {Day} from '#thai'
 import {type AppraisalRow, selectAppraisalsWithNames} from './appraisal.store.ts'
 import type {AppraisalSegmentTable} from './tables.ts'
 
-export const appraisalTaskPageSize = 50
+const maxOwnAppraisals = 50
 
 /** Lists an official's appraisals, latest round first. There are only two or three a year. */
 export const listOfficialAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> =>
@@ -28,7 +28,7 @@ const queryOfficialAppraisals = cachedQuery((db: Reader, {officialId}: {official
     .where('appraisal.officialId', '=', officialId)
     .orderBy('appraisalRound.startsOn', 'desc')
     .orderBy('appraisal.id', 'desc')
-    .limit(sql.lit(appraisalTaskPageSize)),
+    .limit(sql.lit(maxOwnAppraisals)),
 )
 
 const sharePermissionCondition = (ability: Ability, action: Action<'AppraisalShare'>) =>
@@ -49,22 +49,19 @@ const selectSharesWithNames = (db: Reader, ability: Ability) =>
 
 export type AppraisalSegmentRow = Awaited<ReturnType<ReturnType<typeof selectSharesWithNames>['execute']>>[number]
 
-/**
- * The filter of the appraiser's task list. `after` is the ID of the last segment on the previous page. The query reads
- * one extra row to detect a further page.
- */
-export type AppraisalTasksQuery = {done: boolean; after: string | null}
+/** The filter of the appraiser's task list. `after` is the ID of the last segment on the previous page. */
+type AppraisalTasksQuery = {done: boolean; after: string | null; limit: number}
 
 export const listAppraisalSegmentsToAssess = (
   db: Reader,
   ability: Ability,
-  {done, after}: AppraisalTasksQuery,
+  {done, after, limit}: AppraisalTasksQuery,
 ): Promise<AppraisalSegmentRow[]> =>
   selectSharesWithNames(db, ability)
     .where('appraisalShare.state', done ? '=' : '<>', 'scored')
     .$if(after !== null, (query) => query.where('appraisalShare.id', '>', after ?? ''))
     .orderBy('appraisalShare.id')
-    .limit(sql.lit(appraisalTaskPageSize + 1))
+    .limit(sql.lit(limit))
     .execute()
 
 const awaitsAssessor = ({state, endsOn}: Pick<AppraisalSegmentTable, 'state' | 'endsOn'>, today: Day): boolean =>
@@ -93,12 +90,17 @@ export async function findNextAppraisalSegmentToAssess(
     : query.where('appraisalShare.state', '=', 'agreeing').executeTakeFirst()
 }
 
-export const listAppraisalsToReview = (db: Reader, ability: Ability, after: string | null): Promise<AppraisalRow[]> =>
+export const listAppraisalsToReview = (
+  db: Reader,
+  ability: Ability,
+  after: string | null,
+  limit: number,
+): Promise<AppraisalRow[]> =>
   selectAppraisalsWithNames(db)
     .where(visible(ability, 'review', 'Appraisal', 'appraisal'))
     .$if(after !== null, (query) => query.where('appraisal.id', '>', after ?? ''))
     .orderBy('appraisal.id')
-    .limit(sql.lit(appraisalTaskPageSize + 1))
+    .limit(sql.lit(limit))
     .execute()
 
 /** The number of pending items and their earliest due date. */

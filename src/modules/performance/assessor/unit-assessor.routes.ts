@@ -1,16 +1,8 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {fullName} from '#thai'
-import {
-  type Ctx,
-  formGroup,
-  getPageViewerContext,
-  type PageViewerContext,
-  pageHead,
-  type Routes,
-  withdrawalForm,
-} from '#web'
+import {type Ctx, formGroup, type Routes, withdrawalForm} from '#web'
 import {buildAppraisalCrumbs} from '../appraisal/appraisal.page.ts'
 import {listAppraisalSegments} from '../appraisal/appraisal.store.ts'
 import {appraisalFormPath, appraisalSegmentPath, appraisalSubject} from '../appraisal/appraisal.ts'
@@ -27,45 +19,13 @@ import {
   unitAssessorFields,
   unitAssessorWithdrawal,
 } from './assessor.actions.ts'
+import {unitAssessorList} from './unit-assessor.list.ts'
 import {listUnitAssessors} from './unit-assessor.store.ts'
 import {unitAssessorSubject, unitAssessorsPath} from './unit-assessor.ts'
 
-type UnitAssessorRow = Awaited<ReturnType<typeof listUnitAssessors>>[number]
-
-/** `/appraisal/assessors`: the units for which HR has named an assessor. */
-function assessorsPage(rows: readonly UnitAssessorRow[], reader: PageViewerContext) {
-  const {t, today} = reader
-  const add = `${unitAssessorsPath}/new`
-  return {
-    ...pageHead(t('unitAssessor.many'), appraisalsCrumb(t)),
-    lead: t('unitAssessor.lead'),
-    add,
-    items: rows.map((row) => ({
-      id: row.id,
-      unit: row.unitName,
-      name: fullName(row),
-      fromDay: row.fromDay,
-      toDay: row.toDay,
-      reason: row.reason,
-      withdraw: `${unitAssessorsPath}/${row.id}/withdrawal`,
-      end: row.toDay === null || row.toDay >= today ? `${unitAssessorsPath}/${row.id}/end` : null,
-    })),
-    next: null,
-    total: rows.length,
-    empty: {why: t('unitAssessor.none'), todo: null, action: null},
-  }
-}
-
 /** Registers the pages on which HR assigns appraisers where the personnel register provides none. */
 export function unitAssessorRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: unitAssessorsPath,
-    view: 'performance/assessor/index',
-    async page(ctx) {
-      const rows = await listUnitAssessors(deps.db, requireEditorAbility(ctx))
-      return assessorsPage(rows, getPageViewerContext(ctx, deps))
-    },
-  })
+  serveList(router, deps, unitAssessorList)
   const form = formGroup(router, deps, {
     messages: 'unitAssessor',
     keyOf: (name) => `unitAssessor.${name}`,

@@ -21,7 +21,6 @@ export const screeningSubject = 'AppraisalScreening'
 /** The background jobs that export lists too long for an immediate download. */
 export const exportPendingAppraisalsJob = 'performance.export-waiting'
 export const exportScoresJob = 'performance.export-scores'
-export const exportScoreDistributionJob = 'performance.export-spread'
 
 export const calibrationGroupings = ['unit', 'assessor'] as const
 export type CalibrationGrouping = (typeof calibrationGroupings)[number]

@@ -115,20 +115,19 @@ export async function loadScorePageContext(ctx: Ctx, deps: Deps): Promise<Calibr
   return reading
 }
 
+export const buildNoRoundState = (t: PageViewerContext['t']) => ({
+  why: t('calibration.noRound'),
+  todo: t('calibration.noRoundTodo'),
+  action: {label: t('appraisalRound.many'), href: appraisalsPath},
+})
+
 /** Builds the empty page that replaces a calibration page while no round has appraisals. */
-export function buildEmptyCalibrationPage(
-  page: 'progress' | 'waiting' | 'spread' | 'scores' | 'honours',
-  {t}: PageViewerContext,
-) {
+export function buildEmptyCalibrationPage(page: 'progress' | 'waiting' | 'spread' | 'honours', {t}: PageViewerContext) {
   return {
     ...pageHead(t(`calibration.${page}.title`), {label: t('appraisalRound.many'), href: appraisalsPath}),
     items: [],
     next: null,
     total: 0,
-    empty: {
-      why: t('calibration.noRound'),
-      todo: t('calibration.noRoundTodo'),
-      action: {label: t('appraisalRound.many'), href: appraisalsPath},
-    },
+    empty: buildNoRoundState(t),
   }
 }

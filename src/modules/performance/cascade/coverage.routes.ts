@@ -1,8 +1,8 @@
 import {can, type Deps} from '#core'
 import {orNotFound} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import {listRoutes, type SpreadsheetExport} from '#services/lists'
-import {type Ctx, pageHead, parseQueryParams, type Routes} from '#web'
+import {type SpreadsheetExport, sendSpreadsheetExport} from '#services/lists'
+import {type Ctx, pageHead, parseQueryParams, type Routes, show} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {agreementPath} from '../agreement/agreement.ts'
 import {listRecentAgreementYears} from '../dashboard/year.store.ts'
@@ -189,18 +189,14 @@ function coverageSheet(
  * indicators.
  */
 export function cascadeCoverageRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: cascadeCoveragePath,
-    view: 'performance/cascade/coverage',
-    async page(ctx) {
-      const {read, reader} = await readCoverage(ctx, deps)
-      return coveragePage(read, reader)
-    },
-    async sheet(ctx) {
-      const {read, reader} = await readCoverage(ctx, deps)
-      const chosen = orNotFound(findSelectedAgreement(read))
-      return coverageSheet(read, chosen.unitId, reader)
-    },
+  router.get(cascadeCoveragePath, async (ctx) => {
+    const {read, reader} = await readCoverage(ctx, deps)
+    show(ctx, deps, 'performance/cascade/coverage', coveragePage(read, reader))
+  })
+  router.get(`${cascadeCoveragePath}/export.xlsx`, async (ctx) => {
+    const {read, reader} = await readCoverage(ctx, deps)
+    const chosen = orNotFound(findSelectedAgreement(read))
+    await sendSpreadsheetExport(ctx, deps, coverageSheet(read, chosen.unitId, reader))
   })
 }
 

@@ -1,9 +1,9 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {listRoutes} from '#services/lists'
+import {sendSpreadsheetExport} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, parseQueryParams, type Routes} from '#web'
+import {type Ctx, parseQueryParams, type Routes, show} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {buildPendingReportsList} from '../report/waiting.ts'
 import {type AgreementDashboardData, buildLastYearScoreCards, dashboardPage} from './dashboard.page.ts'
@@ -13,30 +13,30 @@ import {listRecentAgreementYears} from './year.store.ts'
 import {dashboardPath, loadAgreementYearContext} from './year-context.ts'
 
 export function dashboardRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: dashboardPath,
-    view: 'performance/dashboard/show',
-    async page(ctx) {
-      const {read, reader} = await readDashboard(ctx, deps)
-      const {ability, today, year, t} = reader
-      const isPresent = year === fiscalYearOf(today)
-      return {
-        ...dashboardPage(read, reader),
-        lastYear: isPresent
-          ? buildLastYearScoreCards(
-              'last-year',
-              await loadProvinceAgreementScores(deps.db, ability, today, read.scored),
-              t,
-            )
-          : [],
-        waiting: isPresent ? await buildPendingReportsList(deps.db, reader, 'read') : null,
-      }
-    },
-    async sheet(ctx) {
-      const {read, reader} = await readDashboard(ctx, deps)
-      if (!read.chosen) throw notFound()
-      return dashboardSheet(deps.db, read.scored, read.chosen.agreement.unitId, reader)
-    },
+  router.get(dashboardPath, async (ctx) => {
+    const {read, reader} = await readDashboard(ctx, deps)
+    const {ability, today, year, t} = reader
+    const isPresent = year === fiscalYearOf(today)
+    show(ctx, deps, 'performance/dashboard/show', {
+      ...dashboardPage(read, reader),
+      lastYear: isPresent
+        ? buildLastYearScoreCards(
+            'last-year',
+            await loadProvinceAgreementScores(deps.db, ability, today, read.scored),
+            t,
+          )
+        : [],
+      waiting: isPresent ? await buildPendingReportsList(deps.db, reader, 'read') : null,
+    })
+  })
+  router.get(`${dashboardPath}/export.xlsx`, async (ctx) => {
+    const {read, reader} = await readDashboard(ctx, deps)
+    if (!read.chosen) throw notFound()
+    await sendSpreadsheetExport(
+      ctx,
+      deps,
+      await dashboardSheet(deps.db, read.scored, read.chosen.agreement.unitId, reader),
+    )
   })
   router.get(`${dashboardPath}/print`, async (ctx) => {
     const {read, reader} = await readDashboard(ctx, deps)

@@ -43,7 +43,7 @@ function trendLine(
   }
 }
 
-const tones = {
+export const indicatorStatusTones = {
   full: 'good',
   'on-way': 'info',
   behind: 'attention',
@@ -153,7 +153,10 @@ export function buildDashboardIndicatorRow(
     score: last ? formatScore(last.score) : null,
     standing,
     weakness,
-    badge: {tone: tones[standing], label: t(`dashboard.standing.${standing}`, {period: measured.ended ?? 0})},
+    badge: {
+      tone: indicatorStatusTones[standing],
+      label: t(`dashboard.standing.${standing}`, {period: measured.ended ?? 0}),
+    },
     alsoWeak: describeOverdueWeakness(measured, t),
     trend,
     trendSaid: trend ? t(`dashboard.trend.${trend}`) : null,

@@ -35,10 +35,12 @@ export async function loadAgreementYearContext(ctx: Ctx, deps: Deps): Promise<Ag
 
 export const dashboardPath = `${agreementsPath}/dashboard`
 export const cascadeCoveragePath = `${agreementsPath}/coverage`
+export const officeIndicatorsPath = `${agreementsPath}/indicators`
 
 const tabPaths = {
   dashboard: dashboardPath,
   agreements: agreementsPath,
+  indicators: officeIndicatorsPath,
   coverage: cascadeCoveragePath,
   own: indicatorsPath,
 } as const
@@ -53,7 +55,9 @@ export function buildAgreementYearTabs(
   {actor, year, t}: Pick<AgreementYearContext, 'actor' | 'year' | 't'>,
 ) {
   const open: TabName[] = [
-    ...(actor.grants.length > 0 ? (['dashboard', 'agreements', 'coverage'] as const) : (['agreements'] as const)),
+    ...(actor.grants.length > 0
+      ? (['dashboard', 'agreements', 'indicators', 'coverage'] as const)
+      : (['agreements'] as const)),
     ...(actor.officialId === null ? [] : (['own'] as const)),
   ]
   return {

@@ -2,16 +2,12 @@
 import {z} from 'zod'
 import {output} from '#services/api'
 import {rollUpMethods} from '../cascade/roll-up.ts'
-import {indicatorValueScale, scoreInHundredths} from '../decimal.ts'
+import {indicatorValueScale, toPoints} from '../decimal.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {indicatorDirections} from './indicator.ts'
 import {getTargetsForPeriod, parseIndicatorFraction, parseYearlyTargets} from './measurement.ts'
 
 const {text} = output
-
-/** Converts a stored score to points, rounded to two decimals as on the pages. */
-export const toPoints = (score: number | null): number | null =>
-  score === null ? null : scoreInHundredths(score) / 100
 
 export const toFigure = (value: number | null): number | null => (value === null ? null : value / indicatorValueScale)
 

@@ -1,13 +1,11 @@
 import {can} from '#core'
 import type {FileView} from '#services/files'
-import {fiscalYearOf} from '#thai'
-import {type Column, fact, listPage, type PageViewerContext, type PageViewerContextWithActor, pageHead} from '#web'
+import {fact, type PageViewerContext} from '#web'
 import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {isAgreementInForce} from '../agreement/agreement.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {formatIndicatorTargets} from '../agreement/change.ts'
-import {buildAgreementYearTabs} from '../dashboard/year-context.ts'
 import {formatIndicatorNumber, formatWeight} from '../decimal.ts'
 import {resultGridPath} from '../report/grid.ts'
 import type {OutdatedReport} from '../report/outdated.ts'
@@ -160,36 +158,4 @@ export function indicatorPage(read: IndicatorPageData, reader: PageViewerContext
       ].filter(({value}) => value),
     ],
   }
-}
-
-type OwnedIndicatorRow = IndicatorTable & {
-  fiscalYear: number
-  makerName: string
-  officialId: string | null
-  unitName: string
-}
-
-/** Builds the page `/indicators`, which lists the indicators that the user is responsible for. */
-export function ownIndicatorsPage(rows: readonly OwnedIndicatorRow[], {actor, today, t}: PageViewerContextWithActor) {
-  const place = {
-    ...pageHead(t('agreement.own.title')),
-    lead: t('agreement.own.lead', {count: rows.length}),
-    ...buildAgreementYearTabs('own', {actor, year: fiscalYearOf(today), t}),
-    empty: {why: t('agreement.own.none'), todo: t('agreement.own.noneTodo'), action: null},
-  }
-  const items = rows.map((row) => ({
-    id: row.id,
-    href: indicatorPath(row.id),
-    name: row.name,
-    under: row.officialId === null ? row.unitName : row.makerName,
-    year: row.fiscalYear,
-    weight: formatWeight(row.weight),
-    targets: formatIndicatorTargets(row, t),
-  }))
-  const columns: Column<(typeof items)[number]>[] = [
-    {label: 'list.fiscalYear', of: ({year}) => t('date.fy', {year})},
-    {label: 'agreement.field.weight', of: ({weight}) => weight, as: 'number'},
-    {label: 'agreement.field.targets', of: ({targets}) => targets},
-  ]
-  return listPage(place, 'agreement.field.name', items, columns, t)
 }

@@ -4,7 +4,7 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, invalid, notFound, pluckIds} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {listFileViewsByRecord} from '#services/files'
-import {listRoutes} from '#services/lists'
+import {serveList} from '#services/lists'
 import {type Ctx, correctionReason, field, formGroup, getPageViewerContext, idParam, type Routes, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
@@ -23,24 +23,16 @@ import {
   numeratorDenominatorFields,
   resultNotYetDueField,
 } from './indicator.fields.ts'
-import {findVisibleIndicator, listOwnedIndicators, loadIndicatorOwnerNames} from './indicator.store.ts'
+import {ownIndicatorList} from './indicator.list.ts'
+import {findVisibleIndicator, loadIndicatorOwnerNames} from './indicator.store.ts'
 import {parseIndicatorFraction} from './measurement.ts'
 import {canReportIndicator, recordIndicatorResult} from './result.actions.ts'
-import {buildResultFormHeader, formatResultWithUnit, indicatorPage, ownIndicatorsPage} from './result.page.ts'
+import {buildResultFormHeader, formatResultWithUnit, indicatorPage} from './result.page.ts'
 import {listResultsOfIndicator} from './result.store.ts'
-import {indicatorPath, indicatorResultPath, indicatorResultSubject, indicatorsPath} from './result.ts'
+import {indicatorPath, indicatorResultPath, indicatorResultSubject} from './result.ts'
 
 export function indicatorResultRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: indicatorsPath,
-    async page(ctx) {
-      const reader = getPageViewerContext(ctx, deps)
-      const {officialId} = reader.actor
-      if (officialId === null) throw notFound()
-      const rows = await listOwnedIndicators(deps.db, reader.ability, officialId)
-      return ownIndicatorsPage(rows, reader)
-    },
-  })
+  serveList(router, deps, ownIndicatorList)
   router.get(indicatorPath(':id'), (ctx) => showIndicator(ctx, deps))
   const form = formGroup<{indicator: IndicatorTable}>(router, deps, {
     messages: 'agreement',

@@ -5,6 +5,7 @@ import type {Problem} from '#lib'
 import {type ApiRequest, formOperation, input, output, readOperation} from '#services/api'
 import {rowField} from '#web'
 import {rollUpMethods} from '../cascade/roll-up.ts'
+import {toPoints} from '../decimal.ts'
 import {
   indicatorFields,
   indicatorResult,
@@ -12,7 +13,6 @@ import {
   presentIndicator,
   presentIndicatorResult,
   toFigure,
-  toPoints,
 } from '../indicator/indicator.api.ts'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import type {AgreementReportTable} from '../tables.ts'

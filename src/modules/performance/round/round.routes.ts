@@ -11,7 +11,6 @@ import {
 import {showDestroyedRecord} from '#services/disposal'
 import {buildDraftLinksNotice, showIssuedDocument, signedCopyFields, signerNote} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
 import {isBuiltInTextVerified} from '#services/settings'
 import {createSignerWidgets} from '#services/signatures'
 import {fiscalYearOf, fullName} from '#thai'
@@ -96,11 +95,7 @@ const requireState =
   }
 
 export function roundRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: appraisalsPath,
-    view: 'performance/round/index',
-    page: (ctx) => loadRounds(ctx, deps),
-  })
+  router.get(appraisalsPath, (ctx) => showRounds(ctx, deps))
   const messages = {messages: 'appraisalRound', keyOf: (name: string) => `appraisalRound.${name}`}
   const thisYear = () => fiscalYearOf(deps.clock.today())
   formGroup(router, deps, {...messages, above: (_, t) => [appraisalsCrumb(t)]})('make', {
@@ -235,7 +230,7 @@ async function loadRequestedAppraisalRound(ctx: Ctx, deps: Deps): Promise<Apprai
   return round
 }
 
-async function loadRounds(ctx: Ctx, deps: Deps) {
+async function showRounds(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = getPageViewerContext(ctx, deps)
   const {actor} = ctx.state.caller
   if (!canSome(reader.ability, 'read', roundSubject)) throw forbidden()
@@ -253,7 +248,7 @@ async function loadRounds(ctx: Ctx, deps: Deps) {
       href: roundPath(round.id),
     })),
   )
-  return {...roundsPage({year, years, rounds, own}, reader), earlier}
+  show(ctx, deps, 'performance/round/index', {...roundsPage({year, years, rounds, own}, reader), earlier})
 }
 
 async function showRound(ctx: Ctx, deps: Deps): Promise<void> {

@@ -198,9 +198,9 @@ async function offeredOrder(t: ExecutionContext, fields: Record<string, string>)
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
   const place = async () => {
     const [offer] = (await secretary.getJson('/meetings/offers')).json().items
-    const {form} = (await secretary.getJson(offer.place)).json()
+    const {form} = (await secretary.getJson(offer.actions[0].link.href)).json()
     const placed = {meetingId: meeting.split('/').at(-1) ?? '', part: '4', version: String(form.version)}
-    return postAcceptedForm(t, secretary, offer.place, placed)
+    return postAcceptedForm(t, secretary, offer.actions[0].link.href, placed)
   }
   const makeSecret = () => postAcceptedForm(t, hr, `${order}/heading`, {...head, secret: 'yes', version: '1'})
   return {deps, secretary, place, makeSecret}

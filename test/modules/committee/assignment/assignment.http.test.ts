@@ -62,7 +62,7 @@ test('a task assigned to a name that matches no official or unit has no assignee
   const officialId = await insertTestOfficial(deps, treasuryId, {title: 'นาย', firstName: 'ก้อง', surname: 'เกียรติไกร'})
   const official = nobody.as((await createTestPerson(deps, {officialId})).cookie)
   const path = await give({who: 'หอการค้า'})
-  t.is((await secretary.getJson('/resolutions/tasks')).json().items[0].giveOwner, toTaskCorrectionPath(path))
+  t.is((await secretary.getJson('/resolutions/tasks')).json().items[0].actions[1].link.href, toTaskCorrectionPath(path))
   t.is((await secretary.getJson(path)).json().reach.tone, 'attention')
   t.is((await official.get('/assignments')).status, 404)
   await postAcceptedForm(t, secretary, toTaskCorrectionPath(path), {
@@ -93,7 +93,7 @@ test('assigning a task to a name that two officials share asks the secretary to 
   })
   t.deepEqual(Object.keys(refused.json().error.fields).sort(), ['dueOn', 'who'])
   await postAcceptedForm(t, secretary, `${item}/tasks`, {...resolutionTaskInput, who: 'ก้อง เกียรติไกร (72)'})
-  t.true((await secretary.getJson('/resolutions/tasks')).json().items[0].hasOwner)
+  t.is((await secretary.getJson('/resolutions/tasks')).json().items[0].actions.length, 1, 'no button to assign it')
 })
 
 test('a unit’s task from a secret agenda item is shown to the unit head but not the unit’s contact, and omits the resolution’s text', async (t) => {

@@ -26,14 +26,16 @@ async function forAll(t: ExecutionContext) {
   return {...office, rows, own, other, otherPath: `/assignments/tasks/${other.id}`, minuted}
 }
 
-test('each agency answers a shared task separately, and documents and lists show the task once', async (t) => {
+test('each agency answers a shared task separately, and documents show the task once', async (t) => {
   const {secretary, item, staff, rows, own, other, otherPath, minuted, plan, followUps} = await forAll(t)
   const neighbour = await staff('unit-head', 'นายอื่น ไกล', other.ownerUnitId ?? '')
   t.deepEqual([(await neighbour.get(otherPath)).status, (await neighbour.get(own)).status], [200, 404])
   t.deepEqual(await minuted(), [`มอบหมายให้${who} ${resolutionTaskInput.what} ภายในวันที่ 29 มกราคม พ.ศ. 2570`])
   const letter = `/resolutions/${other.resolutionId}/letters/new?to=${encodeURIComponent(who)}`
-  for (const path of [item, '/resolutions/tasks', letter])
+  for (const path of [item, letter])
     t.is((await secretary.get(path)).text.split(resolutionTaskInput.what).length, 2, path)
+  const {summary} = (await secretary.getJson('/resolutions/tasks?countBy=what')).json()
+  t.like(summary.lines, [{label: resolutionTaskInput.what, count: (await rows()).length - 1}])
   const [item3, ...more] = await followUps(await plan())
   const lines = item3?.background?.split('\n') ?? []
   t.deepEqual([lines.length, more], [5, []])
@@ -102,12 +104,12 @@ test('an import and a resolution recorded from paper can each assign a task to a
   const preview = () => uploadAndPreview(secretary, `/committees/${committeeId}/resolutions/import`, table)
   await (await preview()).confirm()
   t.deepEqual((await preview()).rows, {known: [2]})
-  const groups = async (): Promise<{href: string; owners: unknown[]}[]> =>
-    (await secretary.getJson('/resolutions/tasks')).json().groups
-  const meeting = (await groups())[0]?.href.split('/items')[0]
+  const meeting = (await secretary.getJson('/meetings')).json().items.at(-1).href
   await postAcceptedForm(t, secretary, `${meeting}/resolutions/new`, {title: 'ไฟป่า', text: 'ทำแนวกันไฟ', who: 'ทุกอำเภอ'})
   t.deepEqual(
-    (await groups()).map(({owners}) => owners.length),
+    (await secretary.getJson('/resolutions/tasks?countBy=what'))
+      .json()
+      .summary.lines.map(({count}: {count: number}) => count),
     [7, 7],
   )
 })

@@ -111,12 +111,13 @@ test('when the assignee of a secret task leaves the service, the task appears on
   await leave(from.officialId, '15/1/2570')
   t.deepEqual([await opens(task), await isLinkedFromTodayPage(secretary, form)], [404, true])
   t.false((await secretary.getJson('/')).text.includes(from.name), 'Today does not quote a secret task')
-  t.like((await secretary.getJson(list)).json().items, [{hasOwner: false}])
+  t.is((await secretary.getJson(list)).json().items[0].actions[1].link.href, form)
   const {of, pass} = await kind('committee', 'resolutionTask', keeper)
   const [item] = await of(from)
   t.like(item, {href: task, secret: true, isPassable: true})
   await pass(item!.id, from, to)
-  t.like((await secretary.getJson(list)).json().items, [{hasOwner: true, who: to.name}])
+  const [{who, actions}] = (await secretary.getJson(list)).json().items
+  t.deepEqual([who, actions.length], [to.name, 1])
 })
 
 test('the committee composition rule does not count a secretary who has left', async (t) => {

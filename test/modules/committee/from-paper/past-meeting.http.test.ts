@@ -161,7 +161,8 @@ test('withdrawing a secret past meeting renews the members’ permissions', asyn
 test('a task’s answer can be recorded from a letter and withdrawn, and the task can be removed', async (t) => {
   const {secretary, members, recorded, page} = await office(t)
   await recorded()
-  const [{done, href}] = (await page('/resolutions/tasks')).items
+  const done = (await page('/resolutions/tasks')).items[0].actions[0].link.href
+  const {href} = (await page('/resolutions?q=สำรวจ')).items[0]
   const answer = {doneOn: '12/1/2570', outcome: 'สำรวจแล้ว', paperNumber: 'มห 0003/45', version: '1'}
   t.is(
     (await secretary.upload(done, answer, {field: 'scans', name: 'ตอบ.pdf', bytes: sampleFileBytes.pdf})).status,
@@ -244,7 +245,7 @@ test('the time and place of a past meeting can be corrected, and a mistaken lett
 test('a resolution entered from paper minutes is not assumed to have passed, and a task without a due date is not reported as on time', async (t) => {
   const {secretary, committeeId, recorded, page} = await office(t)
   await recorded({'text-4': 'ไม่อนุมัติให้ย้าย', 'dueOn-1': ''})
-  t.is((await page('/resolutions?q=ไม่อนุมัติ')).items[0].badge.label, 'มติตามรายงานการประชุม')
+  t.is((await page('/resolutions?q=ไม่อนุมัติ')).items[0].outcome, 'มติตามรายงานการประชุม')
   const {text} = await secretary.get(`/committees/${committeeId}/statistics/print`)
   t.regex(text.replace(/(<[^>]+>|\s)+/g, ' '), / ผ่าน 0 .*ไม่ได้บันทึกคะแนนเสียง 2 .*ยังไม่ถึงกำหนด 0 .*\(ไม่ได้กำหนดเวลา\) 1/)
 })

@@ -69,12 +69,27 @@ test('a program lists the meetings of the page in its order, and only those that
   for (let next = '/meetings'; next;) {
     const page = await read(next)
     onPages.push(...page.items)
-    next = page.next
+    next = page.pager.next
   }
   const pages = await readAllPages(program, '/meetings')
   const listed = pages.flatMap(({items}) => items)
   t.deepEqual([pages.length, listed.length], [2, onPages.length])
-  t.like(listed, onPages)
+  t.like(
+    listed,
+    onPages.map(({id, href, number, committee, heldOn, place, state}) => ({
+      id,
+      href,
+      name: number,
+      committee,
+      heldOn,
+      place,
+      badge: {label: state},
+    })),
+  )
+  t.like((await program.get('/meetings?countBy=state')).json().counts.lines, [
+    {keys: ['เตรียมการ']},
+    {keys: ['ประชุมแล้ว']},
+  ])
   t.like((await program.get('/meetings?committee=คณะทำงานอื่น')).json(), {
     total: 1,
     items: [{href: other, state: 'draft'}],

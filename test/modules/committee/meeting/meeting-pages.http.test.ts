@@ -89,9 +89,9 @@ test('the meeting list marks today’s meeting and shows the days remaining unti
   const {committeeId, secretary} = await setUpMeetingForToday(t, {items: []})
   const plan = {committeeId, heldOn: '18/1/2570', startsAt: '09:30', place: 'ที่เดิม'}
   await postAcceptedForm(t, secretary, '/meetings', plan)
-  const {coming} = (await secretary.getJson('/meetings')).json()
+  const {quickFilters} = (await secretary.getJson('/meetings')).json()
   t.deepEqual(
-    coming.map(({days}: {days: string}) => days),
+    quickFilters.map(({value}: {value: string}) => value),
     ['วันนี้', 'อีก 3 วัน'],
   )
 })

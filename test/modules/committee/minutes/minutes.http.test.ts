@@ -107,11 +107,12 @@ test('a task stays in the list of open tasks until its outcome is recorded, and 
   t.is((await recused.getJson('/resolutions/tasks')).json().items.length, 0)
   t.is((await secretary.getJson('/resolutions?q=นายปิติ')).json().items.length, 1)
   const [task] = (await secretary.getJson('/resolutions/tasks')).json().items
-  t.is(task.badge, null, 'due today is not overdue')
-  t.is((await recused.get(task.done ?? '')).status, 404)
-  t.is((await members[0]?.client.get(task.done ?? ''))?.status, 403)
-  t.is((await secretary.post(task.done, {doneOn: '16/1/2570', outcome: 'แจ้งแล้ว', version: '1'})).status, 422)
-  await postAcceptedForm(t, secretary, task.done, {doneOn: '15/1/2570', outcome: 'แจ้งแล้ว', version: '1'})
+  const done = task.actions[0].link.href
+  t.is(task.state, 'ยังไม่เกินกำหนด', 'due today is not overdue')
+  t.is((await recused.get(done)).status, 404)
+  t.is((await members[0]?.client.get(done))?.status, 403)
+  t.is((await secretary.post(done, {doneOn: '16/1/2570', outcome: 'แจ้งแล้ว', version: '1'})).status, 422)
+  await postAcceptedForm(t, secretary, done, {doneOn: '15/1/2570', outcome: 'แจ้งแล้ว', version: '1'})
   t.is((await secretary.getJson('/resolutions/tasks')).json().items.length, 0)
 })
 

@@ -25,8 +25,12 @@ async function placeOffer(t: ExecutionContext, secretary: Client, committeeId: s
   const plan = {committeeId, heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้อง 1'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
   const [offer] = (await secretary.getJson('/meetings/offers')).json().items
-  const version = /name="version" value="(\d+)"/.exec((await secretary.get(offer.place)).text)?.[1] ?? ''
-  const item = await postAcceptedForm(t, secretary, offer.place, {meetingId: idOf(meeting), part: '4', version})
+  const version = /name="version" value="(\d+)"/.exec((await secretary.get(offer.actions[0].link.href)).text)?.[1] ?? ''
+  const item = await postAcceptedForm(t, secretary, offer.actions[0].link.href, {
+    meetingId: idOf(meeting),
+    part: '4',
+    version,
+  })
   if (isSent)
     await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 1', sentOn: '5/1/2570', version: '1'})
   return {meeting, item}

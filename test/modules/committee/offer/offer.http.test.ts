@@ -56,7 +56,7 @@ test('an overdue finding can be proposed to a committee, which sees only what wa
   t.regex(offer.background, /ให้เรียกใบสำคัญและเรียกเงินคืน/)
   t.notRegex(JSON.stringify(offer), /ผู้เบิกไม่ทราบระเบียบ|12 รายการ/, 'cause and evidence stay with the audit')
   t.regex((await secretary.client.get('/')).text, /บรรจุเรื่องเข้าวาระการประชุม/)
-  t.is((await secretary.client.get(offer.place)).status, 303, 'no meeting lies ahead')
+  t.is((await secretary.client.get(offer.actions[0].link.href)).status, 303, 'no meeting lies ahead')
   const meeting = await postAcceptedForm(t, secretary.client, '/meetings', {
     ...meetingOf(committeeId),
     heldOn: '20/4/2570',
@@ -64,9 +64,13 @@ test('an overdue finding can be proposed to a committee, which sees only what wa
   t.regex((await secretary.client.get(meeting)).text, /มี 1 เรื่องรอบรรจุในระเบียบวาระ/)
   t.deepEqual(await listHtmlValidationErrors((await secretary.client.get('/meetings/offers')).text), [])
   const meetingId = meeting.split('/').at(-1) ?? ''
-  const item = await postAcceptedForm(t, secretary.client, offer.place, {meetingId, part: '4', version: '1'})
+  const item = await postAcceptedForm(t, secretary.client, offer.actions[0].link.href, {
+    meetingId,
+    part: '4',
+    version: '1',
+  })
   t.regex((await secretary.client.get(item)).text, /ค้างนาน/)
-  t.is((await secretary.client.post(offer.place, {meetingId, part: '4', version: '1'})).status, 409)
+  t.is((await secretary.client.post(offer.actions[0].link.href, {meetingId, part: '4', version: '1'})).status, 409)
 
   const read = panelIn((await auditor.client.getJson(page)).json())
   t.regex(read?.items[0]?.meeting ?? '', /ครั้งที่ 1\/2570/)
@@ -80,7 +84,10 @@ test('a rejected agenda proposal shows the secretary’s reason, and the propose
   const page = `/audit/findings/${finding}`
   await postAcceptedForm(t, auditor.client, '/meetings/offers', offered)
   const [first] = (await secretary.client.getJson('/meetings/offers')).json().items
-  await postAcceptedForm(t, secretary.client, first.refuse, {reason: 'อยู่นอกอำนาจของคณะกรรมการ', version: '1'})
+  await postAcceptedForm(t, secretary.client, first.actions[1].link.href, {
+    reason: 'อยู่นอกอำนาจของคณะกรรมการ',
+    version: '1',
+  })
   t.like(panelIn((await auditor.client.getJson(page)).json())?.offers[0], {
     reason: 'อยู่นอกอำนาจของคณะกรรมการ',
     withdraw: null,
@@ -108,7 +115,7 @@ test('putting a draft order on an agenda recuses the members named in it, and th
   const [offer] = (await secretary.getJson('/meetings/offers')).json().items
   t.regex(offer.background, /จำนวน 1 ราย/)
   const placed = {meetingId: meeting.split('/').at(-1) ?? '', part: '4', version: '1'}
-  const item = await postAcceptedForm(t, secretary, offer.place, placed)
+  const item = await postAcceptedForm(t, secretary, offer.actions[0].link.href, placed)
   await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 1', sentOn: '5/1/2570', version: '1'})
   const [chair, , , concerned] = members
   t.is((await chair?.client.get(item))?.status, 200)

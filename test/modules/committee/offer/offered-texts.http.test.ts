@@ -24,7 +24,7 @@ async function committee(t: ExecutionContext) {
     async place(subject: string, ids: string) {
       await postAcceptedForm(t, hr, '/meetings/offers', {subject, ids, committeeId})
       const [offer] = (await secretary.getJson('/meetings/offers')).json().items
-      await (await openRenderedForm(secretary, offer.place)).submit()
+      await (await openRenderedForm(secretary, offer.actions[0].link.href)).submit()
       return `${meeting}/items/${(await latest.executeTakeFirstOrThrow()).id}`
     },
     send: () => post(`${meeting}/notice`, {letter: 'มห 1', sentOn: '5/1/2570', version: '1'}),

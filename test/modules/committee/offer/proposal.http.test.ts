@@ -24,12 +24,12 @@ test('a member who proposes an item is notified that it was added to the agenda,
   t.is((await mali.client.post(`${path}/${first.id}/acknowledgement`, {})).status, 404)
   t.false(await isTextOnTodayPage(mali.client, news))
 
-  const item = await postAcceptedForm(t, secretary, first.place, {
+  const item = await postAcceptedForm(t, secretary, first.actions[0].link.href, {
     meetingId: meeting.slice(-26),
     part: '5',
     version: '1',
   })
-  await postAcceptedForm(t, secretary, second.refuse, {reason: 'ไม่มีงบประมาณ', version: '1'})
+  await postAcceptedForm(t, secretary, second.actions[1].link.href, {reason: 'ไม่มีงบประมาณ', version: '1'})
   t.is((await piti.client.get(item)).status, 404, 'it concerns him')
   t.like(await listed(mali.client, path), [{reason: 'ไม่มีงบประมาณ'}, {state: 'placed', item: {href: item}}])
   t.deepEqual(await listHtmlValidationErrors((await mali.client.get(path)).text), [])

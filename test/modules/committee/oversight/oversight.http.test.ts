@@ -46,7 +46,7 @@ test('a Good Governance Committee selects projects for a fiscal year and records
 
   const member = members[2]?.client ?? secretary
   const [chosen] = (await member.getJson(plan)).json().items
-  t.like(chosen, {name: road.name, budget: 1_250_000_000, visits: 1, lastVisit: '2027-01-12'})
+  t.like(chosen, {name: road.name, budget: 1_250_000_000, visits: 1, lastVisitedOn: '2027-01-12'})
   const [seen] = (await member.getJson(project)).json().visits
   t.is(seen.visitors, 'นายสมชาย ใจดี, กำนันตำบลมุกดาหาร, นายช่างโครงการ')
   t.is((await member.get(seen.pictures[0].href)).status, 200)
@@ -111,7 +111,7 @@ test('a recommendation is sent to the agency by letter, and the answer is record
   const {secretary, members, plan, project} = await overseers(t)
   const advice = {addressee: 'agency', letter: 'มห 0017/45', sentOn: '13/1/2570', text: 'เร่งรัดงานไหล่ทาง'}
   await postAcceptedForm(t, secretary, `${project}/advice`, advice)
-  t.is((await secretary.getJson(plan)).json().items[0].badge.label, 'รอคำตอบ')
+  t.is((await secretary.getJson(plan)).json().items[0].work, 'รอคำตอบ')
   const [{edit, reply}] = (await secretary.getJson(project)).json().letters
   const answer = {answeredOn: '12/1/2570', answerLetter: '', answer: 'จะแล้วเสร็จในเดือนมีนาคม', version: '1'}
   t.regex((await secretary.post(reply.href, answer)).text, /ต้องเป็นวันเดียวกับหรือหลังวันที่ของหนังสือ/)
@@ -123,7 +123,7 @@ test('a recommendation is sent to the agency by letter, and the answer is record
   t.like(letter, {letter: 'มห 0017/46', edit: null, reply: null})
   t.like(letter.answer, {on: '2027-01-15', text: answer.answer})
   t.regex((await member.get(project)).text, /ได้รับคำตอบเมื่อวันที่ 15 มกราคม พ\.ศ\. 2570/)
-  t.is((await secretary.getJson(plan)).json().items[0].badge, null)
+  t.is((await secretary.getJson(plan)).json().items[0].work, null)
   t.is((await member.post(`${project}/advice`, advice)).status, 403)
 })
 
@@ -131,7 +131,7 @@ test('neglect or corruption found at a visit must be reported to the governor or
   const {secretary, plan, project} = await overseers(t)
   await postAcceptedForm(t, secretary, `${project}/visits`, visit)
   await postAcceptedForm(t, secretary, `${project}/visits`, {...visit, visitedOn: '13/1/2570', found: 'neglect'})
-  t.is((await secretary.getJson(plan)).json().items[0].badge.label, 'ต้องแจ้งผู้มีอำนาจ')
+  t.is((await secretary.getJson(plan)).json().items[0].work, 'ต้องแจ้งผู้มีอำนาจ')
   const [found, fine] = (await secretary.getJson(project)).json().visits
   t.is(fine.duty, null)
   t.is(found.duty.outcome, 'due')

@@ -31,8 +31,8 @@ test('importing open resolutions creates their meetings and tasks once, and caus
   const items = async (list: string) => (await secretary.getJson(list)).json().items
   t.like(await items('/resolutions'), [{meeting: '4/2569', resolvedOn: '2026-11-18'}, {meeting: '2/2569'}])
   t.like(await items('/resolutions/tasks'), [
-    {what: 'ให้สำรวจตำแหน่งว่าง', dueOn: '2027-02-28', hasOwner: true},
-    {what: 'ประมาณการงบ', hasOwner: true},
+    {what: 'ให้สำรวจตำแหน่งว่าง', dueOn: '2027-02-28', actions: {length: 1}},
+    {what: 'ประมาณการงบ', actions: {length: 1}},
     {who: 'กลุ่มงานบุคคล'},
   ])
   t.is((await importTable(secretary, path, {}, table)).status, 303)

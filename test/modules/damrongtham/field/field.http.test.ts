@@ -82,7 +82,7 @@ async function offered(t: ExecutionContext) {
     place: 'ห้อง 1',
   })
   async function place() {
-    const [{place: at}] = (await secretary.getJson('/meetings/offers')).json().items
+    const at = (await secretary.getJson('/meetings/offers')).json().items[0].actions[0].link.href
     const version = String((await secretary.getJson(at)).json().form.version)
     return postAcceptedForm(t, secretary, at, {meetingId: meeting.split('/').at(-1) ?? '', part: '4', version})
   }

@@ -12,6 +12,7 @@ import {
   uniformLevelsInput,
 } from '../../../support/modules/performance/appraisals.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {cellOf, type ListCell} from '../../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../../support/people.ts'
 
 test('the round’s announcement form shows all its errors at once and keeps the input', async (t) => {
@@ -154,8 +155,8 @@ test('a reviewer can approve a page of results at once, unless one was rescored 
   const seen = async () => (await governor.getJson('/appraisals/to-review')).json()
   const old = await seen()
   t.deepEqual(
-    old.items.map(({badge}: {badge: {label: string}}) => badge.label),
-    ['80.00 ดีมาก', '80.00 ดีมาก'],
+    old.items.map(({score, grade}: {score: number; grade: string}) => `${score} ${grade}`),
+    ['80 ดีมาก', '80 ดีมาก'],
   )
   const {share} = await loadOfficialAppraisal(deps, colleague.id)
   await postAcceptedForm(t, head.client, `${share()}/reopening`)
@@ -254,7 +255,7 @@ test('HR records what superiors signed on paper, and the page shows who signed a
     403,
     'what the assessor scored himself is his to take back',
   )
-  const {signed} = (await hr.getJson(`/appraisal/waiting?step=review&round=${round.split('/').at(-1)}`)).json()
+  const {add: signed} = (await hr.getJson(`/appraisal/waiting?step=review&round=${round.split('/').at(-1)}`)).json()
   const {action, form} = (await hr.getJson(signed.href)).json()
   const [, who] = Object.values(form.fields) as {options: {value: string}[]}[]
   t.is(who?.options.length, 1)
@@ -277,8 +278,12 @@ test('paper acknowledgements are recorded in bulk for the selected officials, an
   await postAcceptedForm(t, hr, `${round}/results`)
   await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', colleague.id).execute()
   const list = `/appraisal/waiting?step=acknowledge&round=${round.split('/').at(-1)}`
-  const {signed, items} = (await hr.getJson(list)).json()
-  t.deepEqual(items.map(({noAccount}: {noAccount: boolean}) => noAccount).sort(), [false, true])
+  const {add: signed, items} = (await hr.getJson(list)).json()
+  t.deepEqual(
+    items.map((item: {cells: ListCell[]}) => cellOf(item, 'waitsFor').lines.length).sort(),
+    [0, 1],
+    'one has no account',
+  )
   const {action, form} = (await hr.getJson(signed.href)).json()
   const [, who] = Object.values(form.fields) as {options: {value: string}[]}[]
   t.is(who?.options.length, 2)

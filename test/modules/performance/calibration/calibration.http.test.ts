@@ -46,6 +46,8 @@ test('HR sees each office’s overdue appraisal steps and can remind the people 
   )
   const waiting = (await hr.getJson(page.items[0].steps[0].href)).json()
   t.is(waiting.items.length, 3)
+  const {summary} = (await clerk.getJson('/appraisal/waiting?countBy=step')).json()
+  t.like(summary.lines, [{key: 'agree', count: 3}], 'all rounds and steps, of his own agency alone')
   t.true(waiting.items.some(({waitsFor}: {waitsFor: string}) => waitsFor.endsWith('สมศรี บัญชีดี')))
 
   t.notRegex((await head.client.get('/')).text, /ตามที่ฝ่ายบุคคลแจ้งเตือน/)
@@ -67,15 +69,17 @@ test('a result that the screening committee disputes is released only after the 
   await scoreAndReviewAppraisal(t, office, colleague.id, '5')
   const query = `?round=${idOf(round)}`
   t.is((await member.get(`/appraisal/scores${query}`)).status, 404, 'before the round was given to it')
+  t.like((await member.getJson('/appraisal/scores?countBy=grade')).json(), {items: [], summary: null, notes: []})
+  t.is((await member.get('/appraisal/scores/export.xlsx')).status, 403)
   await postAcceptedForm(t, hr, `${round}/screening`, {committeeId, version: '0'})
   t.regex((await hr.get(`/appraisal/calibration${query}`)).text, new RegExp(name))
 
   const {items} = (await member.getJson(`/appraisal/scores${query}`)).json()
   t.deepEqual(
-    items.map(({score, grade}: {score: string; grade: string}) => [score, grade]),
+    items.map(({score, grade}: {score: number; grade: string}) => [score, grade]),
     [
-      ['100.00', 'ดีเด่น'],
-      ['80.00', 'ดีมาก'],
+      [100, 'ดีเด่น'],
+      [80, 'ดีมาก'],
     ],
   )
   const opinions = `${round}/opinions`
@@ -209,7 +213,7 @@ test('a round’s overview pages enforce permissions, are valid HTML and run a c
   t.like(await readSheets(await file.bytes()), [{name: 'ต.ค. 2569 - มี.ค. 2570'}])
   t.is((await hr.get(`/appraisal/waiting/export.xlsx?${query}`)).status, 200)
   t.is((await hr.get(`/appraisal/calibration/export.xlsx?${query}&by=assessor`)).status, 200)
-  t.is((await clerk.get(`/appraisal/scores/export.xlsx?${query}`)).status, 403)
+  t.is((await clerk.get(`/appraisal/scores/export.xlsx?${query}`)).status, 404)
 })
 
 test('the progress page defaults to the province’s round, even if an agency opened a round later', async (t) => {
@@ -248,7 +252,7 @@ test('each list of a round is exported by a job', async (t) => {
   const office = await setUpAppraisalOffice(t)
   const {deps, hr} = office
   const list = `round=${idOf(await openTestAppraisalRound(t, office))}`
-  for (const name of ['waiting', 'calibration', 'scores']) {
+  for (const name of ['waiting', 'scores']) {
     const job = await postAcceptedForm(t, hr, `/appraisal/${name}/export`, {form: 'xlsx', list})
     await runJobs(deps)
     t.regex((await hr.get(job)).text, /href="\/files\//, name)

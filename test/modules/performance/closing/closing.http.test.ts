@@ -14,6 +14,7 @@ import {
   setUpAgreementResultsOffice,
 } from '../../../support/modules/performance/period-results.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {cellOf, rowText} from '../../../support/pages/list-rows.ts'
 import {deputyName, insertDeputyWithMandates} from '../../../support/services/deputy.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 import {setToday} from '../../../sweeps/duties/scenarios.ts'
@@ -43,7 +44,7 @@ async function reportedYear(t: ExecutionContext) {
    */
   const scores = async () => [
     ...new Set([
-      (await readAgreementPage(hr, '/agreements?year=2570')).items[0].score,
+      cellOf((await readAgreementPage(hr, '/agreements?year=2570')).items[0], 'score').text,
       (await readAgreementPage(hr, '/agreements/dashboard?year=2570')).cards[0].figure,
       /[\d.]+$/.exec((await readAgreementPage(head, path)).standing.title)?.[0],
       (await readAgreementPage(head, `${path}/years`)).years[0].score,
@@ -184,7 +185,7 @@ test('an amended year-end score sheet and its result notices cite the superseded
 test('a signed year-end score is not labelled with the reporting period of a report that was submitted after the signing', async (t) => {
   const {hr, head, path, report, step, send, approve} = await reportedYear(t)
   const sources = async () => [
-    (await readAgreementPage(hr, '/agreements?year=2570')).items[0].period,
+    rowText((await readAgreementPage(hr, '/agreements?year=2570')).items[0]),
     (await readAgreementPage(hr, '/agreements/dashboard?year=2570')).shown.source,
     (await readAgreementPage(head, path)).standing.text,
     (await readAgreementPage(head, `${path}/years`)).years[0].period,
@@ -234,7 +235,9 @@ test('after approval, the agency’s Today page links to its result notice, and 
   const {deps, hr, head, governor, path, approve} = await reportedYear(t)
   const isNotified = async (reader = head) => (await fetchPageHtml(reader, '/')).includes(`${path}/notice/print`)
   const link = async (reader: TestPersonWithClient) =>
-    (await readAgreementPage(reader, '/agreements?year=2570')).closing
+    (await readAgreementPage(reader, '/agreements?year=2570')).links.find(
+      ({href}: {href: string}) => href !== '/agreements/renewal',
+    )?.href ?? null
   t.deepEqual([await isNotified(), await link(governor)], [false, null])
   await approve()
   t.deepEqual([await isNotified(), await isNotified(hr), await isNotified(governor)], [true, false, false])

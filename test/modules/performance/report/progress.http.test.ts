@@ -39,7 +39,7 @@ test('results are reported with evidence, scored by interpolating between target
   await postExpectingRedirect(t, head.client, `${report}/sending`, {version: '2'})
   const page = await readAgreementPage(governor, report)
   t.is(page.score, '3.83', '0.4 x 3.4 + 0.355 x 3.5 + 0.245 x 5')
-  t.is((await readAgreementPage(governor, '/agreements')).items[0].score, '3.83')
+  t.is((await readAgreementPage(governor, '/agreements')).items[0].score, 3.83)
   const [period] = (await readAgreementPage(governor, first)).periods
   t.is(period.value, '82 (ร้อยละ)')
   t.is((await governor.client.get(period.files[0].href)).status, 200)

@@ -71,7 +71,7 @@ export async function setUpSubcommitteeOffice(t: ExecutionContext) {
        */
       async place() {
         const [offer] = (await secretary.getJson('/meetings/offers')).json().items
-        await postAcceptedForm(t, secretary, offer.place, {
+        await postAcceptedForm(t, secretary, offer.actions[0].link.href, {
           meetingId: id,
           part: '4',
           version: await version('agendaOffer', offer.id),

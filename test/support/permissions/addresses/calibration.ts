@@ -20,10 +20,9 @@ export function buildCalibrationRouteAccess(officials: readonly TestAccountName[
     'POST /appraisal/waiting/signed': follows,
     'POST /appraisal/rounds/:id/reminders/:step': keeps,
     'GET /appraisal/calibration': knowsScores,
-    'GET /appraisal/calibration/export': knowsScores,
     'GET /appraisal/calibration/export.xlsx': knowsScores,
-    'POST /appraisal/calibration/export': knowsScores,
-    'GET /appraisal/scores': knowsScores,
+    // The page is empty for a secretary whose committee screens no round.
+    'GET /appraisal/scores': ['hr-head', 'hr-officer', 'governor', 'secretary'],
     'GET /appraisal/scores/export': knowsScores,
     'GET /appraisal/scores/export.xlsx': knowsScores,
     'POST /appraisal/scores/export': knowsScores,

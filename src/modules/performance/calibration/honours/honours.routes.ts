@@ -1,8 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
-import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, withQuery} from '#web'
+import {type Ctx, formGroup, type Routes, show, withQuery} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {formatWeight} from '../../decimal.ts'
 import {listAnnouncementNumberConfirmations} from '../../round/announcement-number.ts'
@@ -31,11 +30,7 @@ import {honoursPrintPath, honoursPublicationPath, parseAnnouncedRaisePercents, p
  * pattern would match these URLs.
  */
 export function honoursRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: honoursPath,
-    view: 'performance/calibration/honours',
-    page: (ctx) => loadHonours(ctx, deps),
-  })
+  router.get(honoursPath, (ctx) => showHonours(ctx, deps))
   router.get(honoursPrintPath(':id'), (ctx) => printHonours(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'calibration',
@@ -88,13 +83,14 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function loadHonours(ctx: Ctx, deps: Deps) {
+async function showHonours(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', roundSubject)) throw notFound()
   const reading = await loadCalibrationContext(ctx, deps, 'results')
   const {round, asked: params} = reading
-  if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('honours', reading.reader)}
+  if (!round)
+    return show(ctx, deps, 'performance/calibration/none', buildEmptyCalibrationPage('honours', reading.reader))
   const honours = (await findTopRatingsAnnouncement(db, round.id)) ?? null
   const knownGrades = [...publishedGrades, ...parseRatingBands(round).map(({grade}) => grade)]
   readFilters({grade: params.grade}, {grade: choiceFilter(knownGrades)})
@@ -115,7 +111,7 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
       : [],
     directory: await loadRoundUnitDirectory(db, round),
   }
-  return honoursPage(data, reading)
+  show(ctx, deps, 'performance/calibration/honours', honoursPage(data, reading))
 }
 
 async function printHonours(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,8 +1,7 @@
 import {can, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
-import {listRoutes} from '#services/lists'
 import {daysBetween, formatWithCommas} from '#thai'
-import {type Ctx, confirmButton, formGroup, pageHead, type Routes, withQuery} from '#web'
+import {type Ctx, confirmButton, formGroup, pageHead, type Routes, show, withQuery} from '#web'
 import {appraisalsPath, formatAppraisalRoundName, roundPath, roundSubject} from '../../round/round.ts'
 import {
   appraisalProgressPath,
@@ -172,11 +171,7 @@ function buildReminderButtons(
  * match these URLs.
  */
 export function appraisalProgressRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: appraisalProgressPath,
-    view: 'performance/calibration/progress',
-    page: (ctx) => loadProgress(ctx, deps),
-  })
+  router.get(appraisalProgressPath, (ctx) => showProgress(ctx, deps))
   formGroup(router, deps, {messages: 'calibration'})('remind', {
     postTo: `${roundPath(':id')}/reminders/:step`,
     load({params}) {
@@ -191,19 +186,19 @@ export function appraisalProgressRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function loadProgress(ctx: Ctx, deps: Deps) {
+async function showProgress(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
   if (!canSeeAppraisalProgress(ability)) throw notFound()
   const reading = await loadCalibrationContext(ctx, deps, 'progress')
   const {round} = reading
   if (!round)
-    return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('progress', reading.reader)}
+    return show(ctx, deps, 'performance/calibration/none', buildEmptyCalibrationPage('progress', reading.reader))
   const data = {
     round,
     counts: await countAppraisalsByUnitAndStatus(db, ability, round.id),
     directory: await loadRoundUnitDirectory(db, round),
     reminded: await loadLastReminderDates(db, round.id),
   }
-  return progressPage(data, reading)
+  show(ctx, deps, 'performance/calibration/progress', progressPage(data, reading))
 }

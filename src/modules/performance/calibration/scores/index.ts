@@ -1,5 +1,4 @@
 // The scores of a round, the highest first, as a page and an export.
 
-export {appraisalScoresRoutes} from './scores.routes.ts'
+export {appraisalScoreList} from './scores.list.ts'
 export {findReadableAppraisalIds} from './scores.store.ts'
-export {appraisalScoresSheet} from './scores-sheet.ts'

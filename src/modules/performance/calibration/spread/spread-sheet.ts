@@ -4,10 +4,10 @@ import {translator} from '#core'
 import {forbidden} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import type {SpreadsheetExportLoader} from '#services/lists'
-import {parseRatingBands} from '../../round/round.ts'
+import {formatAppraisalRoundName, parseRatingBands} from '../../round/round.ts'
 import {loadRoundAssessorNames, loadRoundUnitDirectory} from '../round-names.ts'
 import {canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
-import {buildRoundExportMetadata} from '../round-sheet.ts'
+import {buildRoundExportEvent} from '../round-sheet.ts'
 import {buildScoreGroups} from './spread.page.ts'
 import {countAppraisalScores} from './spread.store.ts'
 
@@ -24,12 +24,8 @@ export const scoreDistributionSheet: SpreadsheetExportLoader = async (deps, call
   const names = await loadRoundAssessorNames(db, round, assessors)
   const groups = round ? buildScoreGroups({round, counts, directory, names}, params.by, {t}) : []
   return {
-    ...buildRoundExportMetadata(round, {
-      title: t('calibration.spread.title'),
-      list: 'spread',
-      t,
-      more: {by: params.by},
-    }),
+    name: [t('calibration.spread.title'), round && formatAppraisalRoundName(round, {t})].filter(Boolean).join(' '),
+    eventOf: buildRoundExportEvent(round, {list: 'spread', by: params.by}),
     sheet: t('calibration.spread.tab'),
     headings: [
       t(`calibration.spread.who.${params.by}`),

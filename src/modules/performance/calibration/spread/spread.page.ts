@@ -82,7 +82,7 @@ export type ScoreDistributionPageData = {
   screening: ScreeningView
 }
 
-export const formatScoreHundredths = (hundredths: number): string => formatDecimal(hundredths, 2, {least: 2})
+const formatScoreHundredths = (hundredths: number): string => formatDecimal(hundredths, 2, {least: 2})
 
 type GroupingInput = Pick<ScoreDistributionPageData, 'round' | 'counts' | 'directory' | 'names'>
 type Group = ScoreDistribution & {id: string; name: string; href: string | null}

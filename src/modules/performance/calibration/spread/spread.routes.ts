@@ -1,9 +1,8 @@
 import type {Deps} from '#core'
-import {exportRoutes} from '#services/exports'
-import {listRoutes} from '#services/lists'
-import type {Ctx, Routes} from '#web'
+import {sendSpreadsheetExport} from '#services/lists'
+import {type Ctx, parseQueryParams, type Routes, show} from '#web'
 import {parseRatingBands} from '../../round/round.ts'
-import {exportScoreDistributionJob, scoreDistributionPath} from '../calibration.ts'
+import {scoreDistributionPath} from '../calibration.ts'
 import {loadRoundAssessorNames, loadRoundUnitDirectory} from '../round-names.ts'
 import {buildEmptyCalibrationPage, loadScorePageContext} from '../round-selection.ts'
 import {loadScreeningView} from '../screening/index.ts'
@@ -16,26 +15,24 @@ import {scoreDistributionSheet} from './spread-sheet.ts'
  * pattern would match these URLs.
  */
 export function scoreDistributionRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: scoreDistributionPath,
-    view: 'performance/calibration/spread',
-    page: (ctx) => loadSpread(ctx, deps),
-  })
-  exportRoutes(router, deps, {
-    list: scoreDistributionPath,
-    title: 'calibration.spread.title',
-    forms: ['xlsx'],
-    job: exportScoreDistributionJob,
-    sheetOf: scoreDistributionSheet,
+  router.get(scoreDistributionPath, (ctx) => showSpread(ctx, deps))
+  router.get(`${scoreDistributionPath}/export.xlsx`, async (ctx) => {
+    const {caller, lang} = ctx.state
+    await sendSpreadsheetExport(
+      ctx,
+      deps,
+      await scoreDistributionSheet(deps, caller, {query: parseQueryParams(ctx), lang}),
+    )
   })
 }
 
-async function loadSpread(ctx: Ctx, deps: Deps) {
+async function showSpread(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
   const reading = await loadScorePageContext(ctx, deps)
   const {round, asked: params, screens} = reading
-  if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('spread', reading.reader)}
+  if (!round)
+    return show(ctx, deps, 'performance/calibration/none', buildEmptyCalibrationPage('spread', reading.reader))
   const of = {roundId: round.id, all: screens}
   const counts = await countAppraisalScores(db, ability, {...of, by: params.by})
   const shown =
@@ -53,5 +50,5 @@ async function loadSpread(ctx: Ctx, deps: Deps) {
     ),
     screening: await loadScreeningView(deps, round, directory, reading.reader, ctx.state.caller.actor.officialId),
   }
-  return scoreDistributionPage(read, reading)
+  show(ctx, deps, 'performance/calibration/spread', scoreDistributionPage(read, reading))
 }

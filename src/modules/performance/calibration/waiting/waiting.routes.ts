@@ -1,74 +1,19 @@
 import {canSome, type Deps} from '#core'
-import {forbidden, notFound, once, pluckIds} from '#lib'
+import {forbidden, notFound, once} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {officialsWithAccount} from '#services/accounts'
-import {exportRoutes} from '#services/exports'
-import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, withQuery} from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
 import {recordAcknowledgementOnPaper, recordReviewOnPaper} from '../../appraisal/appraisal.actions.ts'
 import {appraisalSubject, parseAppraisalIdVersionPairs} from '../../appraisal/appraisal.ts'
 import {appraisalsCrumb} from '../../round/round.ts'
-import {
-  bulkPaperSignaturesPath,
-  exportPendingAppraisalsJob,
-  listOfficeUnitIds,
-  pendingAppraisalsPath,
-} from '../calibration.ts'
+import {bulkPaperSignaturesPath, listOfficeUnitIds, pendingAppraisalsPath} from '../calibration.ts'
 import {buildEmptyCalibrationPage, canSeeAppraisalProgress, loadCalibrationContext} from '../round-selection.ts'
-import {findReadableAppraisalIds} from '../scores/index.ts'
 import {paperSignaturePermissions, type SignedAppraisalStep} from '../step.ts'
-import {pendingAppraisalsPage, pendingAppraisalsPageSize} from './waiting.page.ts'
-import {
-  type AppraisalAwaitingSignature,
-  listAppraisalsAwaitingSignature,
-  listAppraisalsPendingAtStep,
-} from './waiting.store.ts'
-import {getNextActorOfficialId} from './waiting.ts'
-import {pendingAppraisalsSheet} from './waiting-sheet.ts'
+import {type AppraisalAwaitingSignature, listAppraisalsAwaitingSignature} from './waiting.store.ts'
 
-/**
- * Registers the page and export of pending appraisals. Call it before registering the round routes, whose `:id` pattern
- * would match these URLs.
- */
-export function pendingAppraisalRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: pendingAppraisalsPath,
-    view: 'performance/calibration/waiting',
-    page: (ctx) => loadWaiting(ctx, deps),
-  })
-  exportRoutes(router, deps, {
-    list: pendingAppraisalsPath,
-    title: 'calibration.waiting.title',
-    forms: ['xlsx'],
-    job: exportPendingAppraisalsJob,
-    sheetOf: pendingAppraisalsSheet,
-  })
-}
-
-async function loadWaiting(ctx: Ctx, deps: Deps) {
-  const {db} = deps
-  const {ability} = ctx.state.caller
-  if (!canSeeAppraisalProgress(ability)) throw notFound()
-  const reading = await loadCalibrationContext(ctx, deps, 'progress')
-  const {round, asked: params} = reading
-  if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('waiting', reading.reader)}
-  const directory = await unitDirectory(db)
-  const {unit, step, after} = params
-  const units = unit === null ? null : listOfficeUnitIds(directory, unit)
-  const rows = await listAppraisalsPendingAtStep(db, ability, {
-    roundId: round.id,
-    step,
-    units,
-    after,
-    limit: pendingAppraisalsPageSize + 1,
-  })
-  const readable = await findReadableAppraisalIds(db, ability, pluckIds(rows))
-  const waitedFor = rows.flatMap((row) => getNextActorOfficialId(step, row) ?? [])
-  const withAccount = new Set(await officialsWithAccount(db, waitedFor))
-  return pendingAppraisalsPage({round, rows, directory, readable, withAccount}, reading)
-}
+/** The form has the people of one page of the list. */
+const pendingAppraisalsPageSize = 50
 
 // HR records many paper signatures at once through the form below, because most officials have no account and most
 // superiors sign on paper.

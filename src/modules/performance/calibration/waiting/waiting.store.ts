@@ -3,7 +3,12 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
 import {unagreedIndicatorsCondition} from '../progress/index.ts'
-import {type AppraisalStep, paperSignaturePermissions, type SignedAppraisalStep} from '../step.ts'
+import {
+  type AppraisalStep,
+  getPendingAppraisalStep,
+  paperSignaturePermissions,
+  type SignedAppraisalStep,
+} from '../step.ts'
 
 const states: Record<AppraisalStep, AppraisalState[]> = {
   agree: ['under-way'],
@@ -13,7 +18,7 @@ const states: Record<AppraisalStep, AppraisalState[]> = {
   acknowledge: ['told'],
 }
 
-function pendingStepCondition(step: AppraisalStep): Expression<SqlBool> {
+function pendingStepCondition(step: AppraisalStep | null): Expression<SqlBool> {
   if (step === 'agree') return unagreedIndicatorsCondition
   return step === 'score' ? sql<SqlBool>`not ${unagreedIndicatorsCondition}` : sql<SqlBool>`1 = 1`
 }
@@ -23,15 +28,15 @@ function pendingStepCondition(step: AppraisalStep): Expression<SqlBool> {
  * appraisal on the previous page.
  */
 export type PendingAppraisalsQuery = {
-  roundId: string
-  step: AppraisalStep
+  /** Null stands for all rounds that have appraisals. */
+  roundId: string | null
+  step: AppraisalStep | null
   units: string[] | null
   after: string | null
   limit: number
 }
 
-/** Lists the appraisals pending at a step, each with the names or positions of its superiors. */
-export const listAppraisalsPendingAtStep = (
+const selectPendingAppraisals = (
   db: Reader,
   ability: Ability,
   {roundId, step, units, after, limit}: PendingAppraisalsQuery,
@@ -39,6 +44,7 @@ export const listAppraisalsPendingAtStep = (
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')
+    .innerJoin('appraisalRound as round', 'round.id', 'appraisal.roundId')
     .leftJoin('official as assessor', 'assessor.id', 'appraisal.assessorId')
     .leftJoin('official as reviewer', 'reviewer.id', 'appraisal.reviewerId')
     .leftJoin('official as upper', 'upper.id', 'appraisal.upperId')
@@ -51,8 +57,16 @@ export const listAppraisalsPendingAtStep = (
     .select(['reviewer.surname as reviewerSurname', 'appraisal.reviewerOffice'])
     .select(['upper.title as upperTitle', 'upper.firstName as upperFirstName'])
     .select(['upper.surname as upperSurname', 'appraisal.upperOffice'])
-    .where('appraisal.roundId', '=', roundId)
-    .where('appraisal.state', 'in', states[step])
+    .select(['round.staffKind', 'round.fiscalYear', 'round.number', 'round.startsOn'])
+    .select(['round.agreedBy', 'round.scoredBy', 'round.reviewedBy', 'round.acknowledgedBy'])
+    .select(
+      sql<number>`case when appraisal.state = 'under-way' and ${unagreedIndicatorsCondition} then 1 else 0 end`.as(
+        'agreeing',
+      ),
+    )
+    .where('round.state', 'in', ['open', 'told'])
+    .$if(roundId !== null, (query) => query.where('appraisal.roundId', '=', roundId))
+    .where('appraisal.state', 'in', step ? states[step] : Object.values(states).flat())
     .where(pendingStepCondition(step))
     .where(visible(ability, 'follow', 'Appraisal', 'appraisal'))
     .$if(units !== null, (query) => query.where('appraisal.unitId', 'in', units ?? []))
@@ -61,11 +75,18 @@ export const listAppraisalsPendingAtStep = (
     .limit(sql.lit(limit))
     .execute()
 
+/** Lists unfinished appraisals, each with its step, its round's deadlines and the names or positions of its superiors. */
+export const listPendingAppraisals = async (db: Reader, ability: Ability, query: PendingAppraisalsQuery) =>
+  (await selectPendingAppraisals(db, ability, query)).flatMap((row) => {
+    const step = getPendingAppraisalStep(row.state, Number(row.agreeing) === 1)
+    return step ? {...row, step} : []
+  })
+
 /** Lists the appraisals pending at a step for which the user may record a paper signature. */
 export const listAppraisalsAwaitingSignature = (
   db: Reader,
   ability: Ability,
-  {roundId, step, units, after, limit}: PendingAppraisalsQuery & {step: SignedAppraisalStep},
+  {roundId, step, units, after, limit}: PendingAppraisalsQuery & {roundId: string; step: SignedAppraisalStep},
 ) =>
   db
     .selectFrom('appraisal')
@@ -83,4 +104,4 @@ export const listAppraisalsAwaitingSignature = (
 
 export type AppraisalAwaitingSignature = Awaited<ReturnType<typeof listAppraisalsAwaitingSignature>>[number]
 
-export type PendingAppraisalRow = Awaited<ReturnType<typeof listAppraisalsPendingAtStep>>[number]
+export type PendingAppraisalRow = Awaited<ReturnType<typeof listPendingAppraisals>>[number]

@@ -1,0 +1,181 @@
+// The scores of a round, the highest first, for HR, the governor and the screening committee.
+import {type Ability, can, canSome, type Translate} from '#core'
+import {forbidden, notFound, pluckIds} from '#lib'
+import {buildPeriodImportTarget, periodSheetName} from '#lib/tables'
+import {agencyColumn, formatPositionName, rankedPositionLevels, type UnitDirectory} from '#modules/personnel'
+import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
+import {toUntranslatedOptions} from '#web'
+import {appraisalFormPath} from '../../appraisal/appraisal.ts'
+import {fromHundredths, personColumn, pointsColumn} from '../../list-parts.ts'
+import {appraisalsCrumb, formatAppraisalRoundName, parseRatingBands, roundPath} from '../../round/round.ts'
+import {
+  appraisalScoresPath,
+  buildCalibrationTabs,
+  exportScoresJob,
+  findOfficeLabel,
+  listOfficeUnitIds,
+  screeningSubject,
+} from '../calibration.ts'
+import type {CalibrationRound} from '../calibration-rounds.store.ts'
+import {buildRoundFilters} from '../round-filters.ts'
+import {loadRoundUnitDirectory, withRoundNames} from '../round-names.ts'
+import {buildNoRoundState, canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
+import {buildRoundExportEvent} from '../round-sheet.ts'
+import {findVisibleScreening, listScreeningOpinions, screenableAppraisalStates} from '../screening/index.ts'
+import {visibleScoresCondition} from '../spread/index.ts'
+import {type AppraisalScoreRow, findReadableAppraisalIds, listAppraisalScores} from './scores.store.ts'
+
+/** `isReadable` says whether the reader may open the form, and is loaded only for the rows of a page. */
+type Row = AppraisalScoreRow & {isReadable?: boolean}
+
+/** A cursor holds the score (in hundredths) and the ID of the last appraisal on the previous page. */
+function parseCursor(text = '') {
+  const [, score, id] = /^(\d{1,5})-([0-9A-Z]{26})$/.exec(text) ?? []
+  return score === undefined || id === undefined ? null : {score: Number(score), id}
+}
+
+type ColumnContext = {directory: UnitDirectory; grades: string[]; opinions: ReadonlyMap<string | null, string>}
+
+const buildColumns = ({directory, grades, opinions}: ColumnContext, t: Translate): ListColumn<Row>[] => [
+  personColumn(t('calibration.column.name')),
+  {name: 'position', label: t('calibration.column.position'), value: formatPositionName, sortOnly: true, under: 'name'},
+  {
+    name: 'unit',
+    label: t('calibration.column.unit'),
+    value: (row) => findOfficeLabel(directory, row.unitId),
+    sortOnly: true,
+    width: 'wide',
+    isSelfExplanatory: true,
+  },
+  pointsColumn<Row>('results', t('calibration.column.results'), (row) => fromHundredths(row.resultsScore)),
+  pointsColumn<Row>('behaviour', t('calibration.column.behaviour'), (row) => fromHundredths(row.behaviourScore)),
+  {
+    ...pointsColumn<Row>('score', t('calibration.column.score'), (row) => fromHundredths(row.score)),
+    bands: [60, 70, 80, 90],
+  },
+  {name: 'grade', label: t('calibration.column.grade'), value: (row) => row.grade, order: grades, width: 'nowrap'},
+  {
+    name: 'opinion',
+    label: t('calibration.column.opinion'),
+    value: (row) => opinions.get(row.id) ?? notApplicable,
+    ...translatedCodes(['agrees', 'differs'], 'calibration.opinion', t),
+  },
+  agencyColumn<Row>(directory, (row) => row.unitId, t),
+  {
+    name: 'level',
+    label: t('personnel.official.positionLevel'),
+    value: (row) => row.positionLevel,
+    order: rankedPositionLevels.map(([, level]) => level),
+  },
+]
+
+/**
+ * A committee sees scores only while it screens a round. Otherwise its page is empty, and a named round is refused.
+ * @throws Refusal not-found, forbidden
+ */
+async function selectScoredRound(request: ListRequest) {
+  const {deps, ability, query, purpose} = request
+  const selection = await selectCalibrationRound(deps, request, query, 'results')
+  if (canSeeRoundScores(ability, selection)) return selection
+  if (purpose === 'export') throw forbidden()
+  if (query.round) throw notFound()
+  return {...selection, round: null}
+}
+
+function buildPageParts(round: CalibrationRound | null, {ability, t}: ListRequest) {
+  if (!round)
+    return {
+      above: [appraisalsCrumb(t)],
+      empty: canCalibrate(ability) ? buildNoRoundState(t) : {why: t('calibration.scores.notScreened')},
+    }
+  const name = formatAppraisalRoundName(round, {t})
+  return {
+    above: [appraisalsCrumb(t), {label: name, href: roundPath(round.id)}],
+    tabs: buildCalibrationTabs(appraisalScoresPath, round.id, ability, {scores: true, honours: true}, t).tabs,
+    lead: t('calibration.scores.lead', {round: name}),
+    empty: {why: t('calibration.scores.none')},
+  }
+}
+
+const canCalibrate = (ability: Ability) => canSome(ability, 'calibrate', 'Appraisal')
+
+export const appraisalScoreList = defineList<Row>({
+  path: appraisalScoresPath,
+  title: 'calibration.scores.title',
+  allows: (ability) => canCalibrate(ability) || canSome(ability, 'read', screeningSubject),
+  isGrouped: true,
+  exports: {job: exportScoresJob},
+  area: 'performance',
+  reports: [
+    {
+      title: 'calibration.reports.grades',
+      query: {countBy: 'agency,grade'},
+      keywords: 'ผลการประเมิน ดีเด่น ดีมาก ต้องปรับปรุง grades',
+      allows: canCalibrate,
+    },
+    {
+      title: 'calibration.reports.averages',
+      query: {countBy: 'agency,level', measure: 'avg:score'},
+      keywords: 'คะแนนเฉลี่ย ผลการประเมิน mean',
+      allows: canCalibrate,
+    },
+  ],
+  async open(request) {
+    const {deps, ability, actor, query, purpose, t} = request
+    const {db} = deps
+    const selection = await selectScoredRound(request)
+    const {round, screens} = selection
+    const {unit, grade} = selection.asked
+    const roundId = round?.id ?? ''
+    const directory = await loadRoundUnitDirectory(db, round)
+    const units = unit === null ? null : listOfficeUnitIds(directory, unit)
+    const grades = round ? parseRatingBands(round).map((band) => band.grade) : []
+    const opinions = new Map(
+      (await listScreeningOpinions(db, roundId)).map((it) => [it.appraisalId, it.agrees === 1 ? 'agrees' : 'differs']),
+    )
+    const screening = await findVisibleScreening(db, ability, roundId)
+    const canOpine = screening !== undefined && can(ability, 'opine', screeningSubject, screening)
+    const name = round && formatAppraisalRoundName(round, request)
+    const sheetName = round && periodSheetName(buildPeriodImportTarget(round.startsOn, round.endsOn))
+    async function read(after: ReturnType<typeof parseCursor>, limit: number) {
+      const filter = {roundId, units, grade, after, limit, officialId: actor.officialId}
+      return withRoundNames(db, round, await listAppraisalScores(db, visibleScoresCondition(ability, screens), filter))
+    }
+    return {
+      ...(purpose === 'export' && name && {title: `${t('calibration.scores.title')} ${name}`}),
+      columns: buildColumns({directory, grades, opinions}, t),
+      shown: ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'grade', ...(screening ? ['opinion'] : [])],
+      // The imports of scores read this workbook.
+      exported: ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'grade'],
+      sheetName: sheetName ?? t('calibration.scores.tab'),
+      readAll: () => read(null, Number.MAX_SAFE_INTEGER),
+      async readPage({after}, limit) {
+        const found = await read(parseCursor(after), limit + 1)
+        const last = found.length > limit && found[limit - 1]
+        return {rows: found.slice(0, limit), next: last ? {after: `${last.score ?? 0}-${last.id}`} : null}
+      },
+      async withDetails(rows) {
+        const readable = await findReadableAppraisalIds(db, ability, purpose === 'page' ? pluckIds(rows) : [])
+        return rows.map((row) => ({...row, isReadable: readable.has(row.id)}))
+      },
+      href: ({id, isReadable}) => (isReadable ? appraisalFormPath(id) : null),
+      rowActions: ({id, state}) => [
+        canOpine &&
+          !opinions.has(id) &&
+          screenableAppraisalStates.includes(state) && {
+            label: t('calibration.opine.row'),
+            href: `${roundPath(roundId)}/opinions?form=${id}`,
+          },
+      ],
+      ...(round && {
+        filters: () => [
+          ...buildRoundFilters(selection, directory, 'calibration.scores.latestRound', t),
+          {name: 'grade', label: 'calibration.column.grade', options: toUntranslatedOptions(grades)},
+        ],
+      }),
+      notes: name && query.countBy ? [t('calibration.scores.note', {round: name})] : [],
+      page: () => buildPageParts(round, request),
+      exportEventOf: buildRoundExportEvent(round, {list: 'scores', ...(grade !== null && {grade})}),
+    }
+  },
+})
