@@ -52,7 +52,12 @@ test('sick days stay with the office where they were taken, after the official h
     (await readReportLines(hr, `/personnel/leave/officials/export.xlsx?${query}`))
       .slice(1)
       .filter((line) => !/^(,|"?\* )/.test(line))
-      .map((line) => line.split(',').slice(1, 3).join(' '))
+      .map((line) =>
+        line
+          .split(',')
+          .filter((_, at) => at === 1 || at === 3)
+          .join(' '),
+      )
   t.deepEqual(await sickDays('year=2570'), [`${treasuryName} 6`, `${healthName} 2`])
   t.deepEqual(await sickDays(`year=2570&unit=${treasury}`), [`${treasuryName} 6`])
   t.deepEqual(await sickDays(`year=2570&unit=${health}`), [`${healthName} 2`])

@@ -67,6 +67,7 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Row>[]
   return [
     name,
     unit,
+    {...summed('total'), bands: [1, 6, 11, 24]},
     ...(['sick', 'personal', 'vacation'] as const).map(summed),
     {...summed('other'), under: 'total'},
     {...figure('carried'), under: 'left', summedOncePerRecord: true},
@@ -77,7 +78,6 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Row>[]
       summedOncePerRecord: true,
     },
     summed('withoutForms'),
-    {...summed('total'), bands: [1, 6, 11, 24]},
     {...figure('lateTimes', 'leaveTotal.column.lateTimes'), bands: [1, 4, 9]},
     figure('unexcusedDays', 'leaveTotal.column.unexcusedDays'),
     {

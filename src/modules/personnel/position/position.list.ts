@@ -100,7 +100,7 @@ function buildColumns(directory: UnitDirectory, request: ListRequest): Column[] 
     order,
   })
   return [
-    {...stored('kind'), order: personnelTypes, under: 'title'},
+    {...stored('kind'), order: personnelTypes},
     {
       ...stored('number'),
       // Padding sorts position 9 before position 10.
@@ -147,6 +147,7 @@ function buildColumns(directory: UnitDirectory, request: ListRequest): Column[] 
       value: ({row}) => formatPositionTypeAndLevels(row) || (row.kind === civilServant ? null : noRank),
       valueLabel: (rank) => (rank === noRank ? t('position.noRank') : rank),
       text: ({row}) => formatPositionTypeAndLevels(row) || '–',
+      remarks: ({row}) => [row.kind !== civilServant && row.kind],
       order: [noRank, ...ranks],
       width: 'wide',
       isSelfExplanatory: true,
@@ -209,7 +210,7 @@ export const positionList = defineList<PositionWithHolders>({
     const mayEdit = canSome(ability, 'edit', 'Position')
     return {
       columns,
-      shown: ['number', 'title', 'kind', 'department', 'level', 'unitId', 'state', 'holder', 'vacantSince'],
+      shown: ['number', 'title', 'department', 'level', 'unitId', 'state', 'holder', 'vacantSince'],
       // The import would take the agency for the position's unit.
       exported: columns.map(({name}) => name).filter((name) => name !== 'agency'),
       async readPage({after}, limit) {

@@ -1,10 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {leaveYearPath, officialLeaveTotalPath} from '#modules/personnel/leave/leave.ts'
+import {serve} from '../../../support/app.ts'
+import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {moveOfficialToUnit} from '../../../support/modules/performance/appraisals.ts'
 import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {readPageModel, submitWithOverrides} from '../../../support/modules/salary/salary.ts'
 import {readReportLines} from '../../../support/pages/report-lines.ts'
+import {signedInClient} from '../../../support/people.ts'
 
 const winter = '2026-10-01'
 
@@ -56,4 +59,11 @@ test('leave is unknown, and not 0, for an office or an official without forms an
     const {summary} = await readPageModel(hr, `${leaveYearPath}?countBy=agency&measure=sum:${column}`)
     t.like(summary.lines, [{cells: [{value: 1}, {value: figure}]}, {key: treasury, cells: [{value: 2}, {value: null}]}])
   }
+})
+
+test('the example’s leave of 2569 by agency adds up to the totals that were reported', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
+  const {summary} = await readPageModel(hr, `${leaveYearPath}?year=2569&countBy=agency`)
+  t.like(summary.total.cells.slice(1, 3), [{value: 856.5}, {value: null}])
 })
