@@ -6,7 +6,7 @@ import {listPermittedCommittees} from './meeting.store.ts'
 export const dateCursorPattern = /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/
 
 /** A cursor holds the date and ID of the last record on the previous page. One that cannot be read is ignored. */
-export function parseDateCursor(cursor = ''): {day?: string; id?: string} {
+function parseDateCursor(cursor = ''): {day?: string; id?: string} {
   const [day, id] = dateCursorPattern.test(cursor) ? cursor.split(' ') : []
   return day && id ? {day, id} : {}
 }

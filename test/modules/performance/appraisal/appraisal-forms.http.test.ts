@@ -129,7 +129,7 @@ test('assigning an appraiser to a unit updates its appraisals, and two people ca
   t.is(refused.status, 422)
   t.regex(refused.text, /ลำดับผู้ประเมินวนกลับมาที่คนเดิม/)
   t.regex(refused.text, /value="วีระ ขยันยิ่ง"/)
-  await postAcceptedForm(t, hr, items[0].end, {toDay: '30/4/2570', reason: 'ปรับโครงสร้าง'})
+  await postAcceptedForm(t, hr, items[0].actions[0].link.href, {toDay: '30/4/2570', reason: 'ปรับโครงสร้าง'})
 })
 
 test('a round that has been open for more than a year follows the register on its night, and a new appraiser at once', async (t) => {

@@ -11,6 +11,5 @@ export {
   hasScreeningOpinion,
   hasUndecidedScoreListObjection,
   listScreeningOpinions,
-  type ScreeningOpinionRow,
 } from './screening.store.ts'
 export {roundScreeningPath, screenableAppraisalStates, screeningCommitteeKind} from './screening.ts'
