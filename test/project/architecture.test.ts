@@ -268,6 +268,11 @@ test('modules and services do not render a list view with a pager, filters or an
     'src/modules/compliance/look-back/look-back.routes.ts',
     // The deadlines of dockets are an agenda with a card for each day, and not a table.
     'src/modules/integrity/clock/clock.routes.ts',
+    // The announcement of top ratings pages its names, and the charts, the matrix and the dashboard have own workbooks.
+    'src/modules/performance/calibration/honours/honours.routes.ts',
+    'src/modules/performance/calibration/spread/spread.routes.ts',
+    'src/modules/performance/cascade/coverage.routes.ts',
+    'src/modules/performance/dashboard/dashboard.routes.ts',
     // The previews of two imports page their rows among other content, and the establishment table has subtotals.
     'src/modules/personnel/order/annex/annex.routes.ts',
     'src/modules/personnel/position/establishment.routes.ts',

@@ -36,7 +36,8 @@ async function withWork({deps: {db}, ability}: ListRequest, projects: OversightP
   const visitsOf = Map.groupBy(await listOversightVisits(db, ability, pluckIds(projects)), (it) => it.projectId)
   const lettersOf = Map.groupBy(await listSentOversightLetters(db, pluckIds(projects)), (it) => it.projectId)
   return projects.map((project) => {
-    const [visits = [], letters = []] = [visitsOf.get(project.id), lettersOf.get(project.id)]
+    const visits = visitsOf.get(project.id) ?? []
+    const letters = lettersOf.get(project.id) ?? []
     const mustReport = filterVisitsWithUnreportedFindings(visits, letters).length > 0
     const work = mustReport ? 'report' : letters.some(({answeredOn}) => answeredOn === null) ? 'answer' : null
     return {...project, visits: visits.length, lastVisitedOn: visits[0]?.visitedOn ?? null, work}
