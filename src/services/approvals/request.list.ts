@@ -31,7 +31,7 @@ async function buildCommonColumns({deps, t}: ListRequest): Promise<Column[]> {
       valueLabel: describeMatter,
       under: 'title',
     },
-    {name: 'proposedBy', label: t('decision.list.from'), value: (row) => row.proposedByName},
+    {name: 'proposedBy', label: t('decision.list.from'), value: (row) => row.proposedByName, width: 'wide'},
     {name: 'proposedOn', label: t('decision.date.field'), kind: 'day', value: (row) => row.proposedOn},
   ]
 }

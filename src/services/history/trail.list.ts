@@ -28,6 +28,7 @@ function buildColumns({lang, t}: ListRequest): ListColumn<ListedEvent>[] {
       name: 'who',
       label: t('trail.who'),
       value: (event) => event.who,
+      width: 'wide',
       remarks: ({actingFor}) => [actingFor && t('layout.actingFor', {name: actingFor})],
     },
     {name: 'at', label: t('trail.when'), ...instantValues((event: ListedEvent) => event.at, lang)},

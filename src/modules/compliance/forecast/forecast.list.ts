@@ -49,6 +49,7 @@ async function buildColumns(
       label: t('resultFollowUp.field.assigneeName'),
       value: (row) => row.assignee ?? notApplicable,
       notApplicableLabel: t('forecast.unassigned'),
+      width: 'nowrap',
     },
     agencyColumn(await unitDirectory(deps.db), (row: ForecastBreach) => row.unitId, t),
     ...Object.values(buildRuleColumns<ForecastBreach>(reading)),

@@ -52,7 +52,7 @@ test('the import asks once what an unknown value means; the answer is reused for
   const unitRead = async () => (await send(colleague, await unknown())).items[0].facts.at(-1)
   t.is(await unitRead(), treasuryOfficeName)
   const [word] = (await page(colleague, '/settings/words')).items
-  t.like(word, {name: 'ตึกสอง', means: treasuryOfficeName})
+  t.like(word, {name: 'ตึกสอง', answer: treasuryOfficeName})
   t.is((await colleague.post(word.href, {answer: 'x', version: '1'})).status, 422)
   await colleague.post(word.href, {answer: id(health), version: '1'})
   t.is(await unitRead(), health)

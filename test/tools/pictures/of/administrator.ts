@@ -18,7 +18,7 @@ export const pictures: ScreenshotSpecsByName = {
     as: 'hr-head',
     path: '/registers',
     async prepare(page) {
-      await page.locator('main table a').first().click()
+      await page.locator('main tbody a').first().click()
       await page.locator('a[href$="/entries/new"]').waitFor()
     },
     mark: '.page-actions',
