@@ -2,7 +2,7 @@
 import {invalid, notFound} from '#lib'
 import type {ChartSlide} from '#lib/chart'
 import {formatWithCommas} from '#thai'
-import {buildSummaryChart, localiseTerms} from './chart.ts'
+import {buildSummaryChart, isComparison, localiseTerms} from './chart.ts'
 import {listActiveFilters, listDefaultConditions, loadOwnFilters} from './conditions.ts'
 import {type ListView, readArrangedRows} from './list-view.ts'
 import {findReportTitle} from './saved-view.ts'
@@ -37,7 +37,9 @@ export async function loadChartSlide<Row>(view: ListView<Row>): Promise<ChartSli
     subheading: [
       ...(report ? [localise(view.title)] : []),
       chart.title,
-      t(measure?.isAverage ? 'chart.overallAverage' : 'chart.total', {figure}),
+      ...(isComparison(view, summary)
+        ? []
+        : [t(measure?.isAverage ? 'chart.overallAverage' : 'chart.total', {figure})]),
       ...(measure?.column.kind === 'money' && !/บาท|baht/i.test(chart.title) ? [t('chart.inBaht')] : []),
     ].join(' · '),
     chart,

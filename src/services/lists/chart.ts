@@ -1,8 +1,9 @@
-// The chart of a grouped list's table. It shows the chosen measure, or else the count.
-import {translateGlossaryTermsToEnglish} from '#core'
+// The chart of a grouped list's table. It shows the chosen measure, the columns that the list compares, or else the count.
+import {type Translate, translateGlossaryTermsToEnglish} from '#core'
 import {type ChartFigure, chartShades, type SeriesChart} from '#lib/chart'
 import {formatWithCommas} from '#thai'
-import type {ListRequest} from './list.ts'
+import type {Measure} from './arrangement.ts'
+import {type ListRequest, withoutEmpty} from './list.ts'
 import {isKnownGroupKey, toPlainNumber} from './list-column.ts'
 import type {ListView} from './list-view.ts'
 import {formatFigure, formatKeyLabel, formatMeasureLabel, formatSummaryTitle} from './summary.page.ts'
@@ -56,7 +57,56 @@ function addFigures(figures: Figure[]): Figure {
 
 type ChartView<Row> = Pick<ListView<Row>, 'arrangement'> & {request: Pick<ListRequest, 't' | 'lang'>}
 
-export function buildSummaryChart<Row>(view: ChartView<Row>, summary: Summary<Row>): SeriesChart {
+function toMeasuredFigure<Row>(measure: Measure<Row>, figure: Figure, t: Translate): ChartFigure {
+  const {value, missing} = figure
+  const text = formatFigure(measure, figure, t)
+  if (value === null) return {value, text}
+  return {value: toPlainNumber(measure.column, value), text: missing > 0 ? `${text}${lackingMark}` : text}
+}
+
+/** Draws the totals of the `compared` columns side by side.  */
+function buildComparisonChart<Row>({request}: ChartView<Row>, {down, measures, cellAt}: Summary<Row>) {
+  const {t} = request
+  const compared = [...measures.entries()].filter(([, {column}]) => column.compared)
+
+  const figuresAt = (key: string) =>
+    compared.map(([index, measure]) =>
+      toMeasuredFigure(measure, cellAt(key).figures[index] ?? {value: null, missing: 0}, t),
+    )
+  const sizeOf = (key: string) => Math.max(...figuresAt(key).map(({value}) => Math.abs(value ?? 0)))
+  const isOverTime = down.dimension.periodOf !== undefined
+  const limit = Math.min(maxCategories, Math.floor(maxBarsSideBySide / compared.length))
+  const drawn = (isOverTime ? pickPeriods : pickLargest)(down.keys, limit, sizeOf)
+  const categories = drawn.map((key) => ({
+    label: localiseTerms(formatKeyLabel(down, key, t), request),
+    figures: figuresAt(key),
+    totalText: '',
+  }))
+  const series = compared.map(([, {column}]) => column.label)
+  const counts = {dimension: down.dimension.label, shown: drawn.length, total: down.keys.length}
+  const isLacking = categories.some(({figures}) => figures.some(({text}) => text.endsWith(lackingMark)))
+  return {
+    title: t('list.tableTitle', {figure: series.join(' / '), down: down.dimension.label}),
+    isOverTime,
+    isStacked: false,
+    series,
+    hasLegend: series.length > 1,
+    categories,
+    notes: withoutEmpty([
+      drawn.length < down.keys.length && t(isOverTime ? 'chart.somePeriods' : 'chart.largestOnly', counts),
+      isLacking && t('chart.lacking', {mark: lackingMark}),
+    ]),
+  }
+}
+
+/** Whether the chart of a table shows its compared columns. */
+export const isComparison = <Row>({arrangement}: ChartView<Row>, {across, measures}: Summary<Row>): boolean =>
+  !arrangement.measure && !across && measures.some(({column}) => column.compared)
+
+export const buildSummaryChart = <Row>(view: ChartView<Row>, summary: Summary<Row>): SeriesChart =>
+  (isComparison(view, summary) ? buildComparisonChart : buildFigureChart)(view, summary)
+
+function buildFigureChart<Row>(view: ChartView<Row>, summary: Summary<Row>): SeriesChart {
   const {request} = view
   const {t} = request
   const {measure} = view.arrangement
@@ -69,13 +119,8 @@ export function buildSummaryChart<Row>(view: ChartView<Row>, summary: Summary<Ro
     const {count, figures} = totalsAt(category, key)
     return (measure && figures[0]) || {value: count, missing: 0}
   }
-  function toChartFigure(figure: Figure): ChartFigure {
-    const {value, missing} = figure
-    if (!measure) return {value, text: formatWithCommas(value ?? 0)}
-    const text = formatFigure(measure, figure, t)
-    if (value === null) return {value, text}
-    return {value: toPlainNumber(measure.column, value), text: missing > 0 ? `${text}${lackingMark}` : text}
-  }
+  const toChartFigure = (figure: Figure): ChartFigure =>
+    measure ? toMeasuredFigure(measure, figure, t) : {value: figure.value, text: formatWithCommas(figure.value ?? 0)}
 
   const sizeOf = ({value}: Figure) => (value === null ? -1 : Math.abs(value))
   const pickCategories = (limit: number) =>

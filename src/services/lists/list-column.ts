@@ -65,6 +65,8 @@ export type ListColumn<Row> = {
   groupings?: readonly Grouping[]
   /** Shows the column's total without being asked. */
   summed?: boolean
+  /** A table's chart shows the totals of such summed columns side by side, unless the reader chooses another figure. */
+  compared?: boolean
   /** Set this for a number whose sum means nothing, such as an age or a score. It can still be averaged. */
   averagedOnly?: boolean
   /** If true, a total takes only the highest value among the rows of one record. See `ListSource.recordIdOf`. */

@@ -123,3 +123,31 @@ test('of too many groups the largest are drawn, and of too many periods the run 
 test('an English reader gets the stored Thai terms in English', (t) => {
   t.deepEqual(describeBars(draw([{kind: 'จดหมาย'}], {countBy: 'kind'}).chart), ['Letter: 1'])
 })
+
+test('the chart of a list that compares two columns has their totals side by side, until a figure is chosen', (t) => {
+  const days = (name: 'planned' | 'actual'): ListColumn<Record<string, string | number | null>> => ({
+    name,
+    label: name,
+    kind: 'number',
+    value: (row) => row[name] ?? null,
+    summed: true,
+    compared: true,
+  })
+  const own = [
+    {name: 'who', label: 'Auditor', value: (row: {who?: unknown}) => String(row.who)},
+    days('planned'),
+    days('actual'),
+  ]
+  const rows = [
+    {who: 'A', planned: 10, actual: 12},
+    {who: 'A', planned: 5, actual: null},
+    {who: 'B', planned: 8, actual: null},
+  ]
+  function describe(query: Record<string, string>) {
+    const {arrangement} = parseArrangement(query, own, request)
+    const summary = summarise({columns: own}, rows, arrangement, request.today)
+    return summary && describeBars(buildSummaryChart({arrangement, request}, summary))
+  }
+  t.deepEqual(describe({countBy: 'who'}), ['A: 15 | 12*', 'B: 8 | Unknown'])
+  t.deepEqual(describe({countBy: 'who', measure: 'avg:planned'}), ['B: 8', 'A: 7.5'])
+})

@@ -67,7 +67,7 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Row>[]
   return [
     name,
     unit,
-    {...summed('total'), bands: [1, 6, 11, 24]},
+    {...summed('total'), compared: true, bands: [1, 6, 11, 24]},
     ...(['sick', 'personal', 'vacation'] as const).map(summed),
     {...summed('other'), under: 'total'},
     {...figure('carried'), under: 'left', summedOncePerRecord: true},

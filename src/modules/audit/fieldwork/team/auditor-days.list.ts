@@ -73,8 +73,8 @@ export const auditorDaysList = defineList<AuditorDays>({
         ...buildSharedEngagementColumns<AuditorDays>(t).map((it) =>
           it.name === 'number' ? {...it, under: 'engagement'} : it,
         ),
-        days('plannedDays', (row) => row.plannedDays),
-        days('actualDays', (row) => row.actualDays),
+        {...days('plannedDays', (row) => row.plannedDays), compared: true},
+        {...days('actualDays', (row) => row.actualDays), compared: true},
         days('difference', differenceOf),
       ],
       readAll: () => rows,

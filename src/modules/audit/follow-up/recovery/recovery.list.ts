@@ -62,7 +62,14 @@ export const recoveryList = defineList<Recovery>({
           sortOnly: true,
           under: 'kind',
         },
-        {name: 'amount', label: t('receipt.field.amount'), kind: 'money', value: (row) => row.amount, summed: true},
+        {
+          name: 'amount',
+          label: t('receipt.field.amount'),
+          kind: 'money',
+          value: (row) => row.amount,
+          summed: true,
+          compared: true,
+        },
         {name: 'category', label: t('followUp.column.category'), value: (row) => row.category},
         {name: 'issuedOn', label: t('tort.list.issuedOn'), kind: 'day', value: (row) => row.issuedOn},
         {
