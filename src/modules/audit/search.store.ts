@@ -137,9 +137,19 @@ const engagements = createIndexedSource({
   part: 7,
   erasable: true,
   table: 'engagement',
-  rows: selectEngagements,
+  rows: (db: Reader) =>
+    selectEngagements(db).select(
+      sql<number>`(select count(*) from engagement_agency part where part.engagement_id = engagement.id and part.is_audited = 1 and part.withdrawn_on is null)`.as(
+        'agencyCount',
+      ),
+    ),
   follows: {Engagement: 'engagement.id', Unit: 'engagement.agencyId'},
-  texts: (row) => [`${row.number}/${row.fiscalYear}`, row.title, row.unitName, row.noticeLetter],
+  texts: (row) => [
+    `${row.number}/${row.fiscalYear}`,
+    row.title,
+    row.agencyCount > 1 ? null : row.unitName,
+    row.noticeLetter,
+  ],
   day: ({notifiedOn, recordedAt}) => notifiedOn ?? bangkokDay(recordedAt),
   may: (ability) => canSome(ability, 'read', 'Engagement') || canSome(ability, 'read', 'AuditNotice'),
   readable: (ability) =>

@@ -30,7 +30,7 @@ test('a round is counted under each of its agencies and once in the total, and i
   t.like({items, counts}, {items: {length: 1, 0: {agencyId: agencyIds[0]}}, counts: {lines: {length: 5}}})
 })
 
-test('the search finds a round by each of its agencies, but an agency does not find it by a later one', async (t) => {
+test('the search finds a round by each of its agencies, but an agency does not find it by another one', async (t) => {
   const {chief, heads, engagement, steps} = await setUpDistrictRound(t, 'opened')
   const search = async ({client}: typeof chief, words: string) =>
     (await searchResultUrls(client, words, {kind: 'engagements'})).length
@@ -41,7 +41,7 @@ test('the search finds a round by each of its agencies, but an agency does not f
   t.is(await search(second, districts[1] ?? ''), 0, 'it has not been notified')
   await steps.notified()
   t.is(await search(second, districts[1] ?? ''), 1)
-  t.is(await search(second, districts[2] ?? ''), 0)
+  for (const other of [0, 2]) t.is(await search(second, districts[other] ?? ''), 0)
 })
 
 test('the table of days by auditor adds up planned and actual days, and leaves unrecorded days unknown', async (t) => {
