@@ -1,4 +1,4 @@
-import type {Deps} from '#core'
+import type {Ability, Deps} from '#core'
 import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {isSecretResult} from '#modules/compliance/follow-up/record.store.ts'
 import {buildResultViewContext, canSeeRuleValues} from '#modules/compliance/result-view.ts'
@@ -6,14 +6,12 @@ import {listRepeatingRuleIds} from '#modules/compliance/rule-subject.ts'
 import {buildVisibleResultsCondition} from '#modules/compliance/visible-results.store.ts'
 import {isSubunitWithinOffice} from '#modules/personnel/unit/unit.ts'
 import {band, dayCount, type ExpectedReports, tally} from './expected.ts'
-import {loadAbility} from './permissions.ts'
 
 // No account sees the results of all modules, so the calculations take the rows that this one may see.
 const account = 'governor'
 
-async function readResults(deps: Deps, outcome: 'breached' | 'undecided') {
+async function readResults(deps: Deps, ability: Ability, outcome: 'breached' | 'undecided') {
   const {db} = deps
-  const ability = await loadAbility(deps, account)
   const reading = buildResultViewContext(deps, ability, 'th')
   const units = new Map((await db.selectFrom('unit').selectAll().execute()).map((unit) => [unit.id, unit]))
   function findAgency(id: string | null): string | null {
@@ -41,9 +39,9 @@ async function readResults(deps: Deps, outcome: 'breached' | 'undecided') {
 }
 
 /** Reads the breaches of the law. Of the missed rounds of one record's repeating duty, only the most urgent counts. */
-async function readBreaches(deps: Deps) {
+async function readBreaches(deps: Deps, ability: Ability) {
   const repeating = listRepeatingRuleIds(deps.modules)
-  const breaches = (await readResults(deps, 'breached')).filter(({missed}) => missed === null)
+  const breaches = (await readResults(deps, ability, 'breached')).filter(({missed}) => missed === null)
   const duties = Map.groupBy(breaches, ({id, ruleId, subjectId}) =>
     repeating.includes(ruleId) ? `${ruleId} ${subjectId}` : id,
   )
@@ -51,23 +49,24 @@ async function readBreaches(deps: Deps) {
 }
 
 /** A duty that was done late, or that has lapsed, has the urgency 0 and a deadline. */
-const readOpenBreaches = async (deps: Deps) =>
-  (await readBreaches(deps)).filter(({urgency, dueOn}) => urgency !== 0 || dueOn === null)
+const readOpenBreaches = async (deps: Deps, ability: Ability) =>
+  (await readBreaches(deps, ability)).filter(({urgency, dueOn}) => urgency !== 0 || dueOn === null)
 
 export const expectedReports: ExpectedReports = {
   'compliance.reports.byRuleAndAgency': {
     account,
-    calculate: async (_db, _today, deps) => tally(await readBreaches(deps), ({ruleId, agency}) => [ruleId, agency]),
+    calculate: async (_db, _today, deps, ability) =>
+      tally(await readBreaches(deps, ability), ({ruleId, agency}) => [ruleId, agency]),
   },
   'compliance.reports.openByAgency': {
     account,
-    calculate: async (_db, _today, deps) =>
-      tally(await readOpenBreaches(deps), ({agency, severity}) => [agency, severity]),
+    calculate: async (_db, _today, deps, ability) =>
+      tally(await readOpenBreaches(deps, ability), ({agency, severity}) => [agency, severity]),
   },
   'compliance.reports.openByAge': {
     account,
-    calculate: async (_db, today, deps) =>
-      tally(await readOpenBreaches(deps), ({severity, isSeen, since, dueOn}) => [
+    calculate: async (_db, today, deps, ability) =>
+      tally(await readOpenBreaches(deps, ability), ({severity, isSeen, since, dueOn}) => [
         severity,
         isSeen
           ? band(Math.max(dayCount(since, today), dayCount(dueOn ?? since, today)), [31, 91, 181, 366])
@@ -76,7 +75,8 @@ export const expectedReports: ExpectedReports = {
   },
   'compliance.reports.undecided': {
     account,
-    calculate: async (_db, _today, deps) => tally(await readResults(deps, 'undecided'), ({ruleId}) => [ruleId]),
+    calculate: async (_db, _today, deps, ability) =>
+      tally(await readResults(deps, ability, 'undecided'), ({ruleId}) => [ruleId]),
   },
   'resultFollowUp.reports.endingSoon': {
     account,

@@ -1,19 +1,18 @@
 import {ownRequestsCondition} from '#services/approvals/own-requests.store.ts'
 import {band, dayCount, type ExpectedReports, tally} from './expected.ts'
-import {loadAbility} from './permissions.ts'
 
 const account = 'hr-head'
 
 export const expectedReports: ExpectedReports = {
   'decision.reports.waiting': {
     account,
-    async calculate(db, today, deps) {
+    async calculate(db, today, _deps, ability) {
       const steps = await db
         .selectFrom('decisionStep')
         .innerJoin('decision', 'decision.id', 'decisionStep.decisionId')
         .select(['decisionStep.office', 'decisionStep.sinceOn', 'decision.proposedOn'])
         .where('decisionStep.state', '=', 'current')
-        .where(ownRequestsCondition(db, await loadAbility(deps, account)))
+        .where(ownRequestsCondition(db, ability))
         .execute()
       return tally(steps, ({office, sinceOn, proposedOn}) => [
         office,

@@ -1,11 +1,11 @@
 // Compares the ready reports with answers that are calculated from the tables, without the code of the lists.
-import type {ExecutionContext} from 'ava'
-import type {Deps, Module} from '#core'
+import assert from 'node:assert/strict'
+import type {Ability, Deps, Module} from '#core'
+import {loadActorByUsername} from '#services/accounts'
 import {readyReportPath} from '#services/lists'
 import type {Day} from '#thai'
 import type {Client} from '../app.ts'
 import {readAllRows} from '../pages/list-rows.ts'
-import {signedInClient} from '../people.ts'
 
 /**
  * The figure of each cell that has rows, under its keys in the order of `countBy`, joined by `|`. The figure is the
@@ -15,11 +15,11 @@ export type Answer = Record<string, number | null> | string[]
 
 /**
  * The independent calculations, by the title of their report. `account` sees all the records that they cover. Where no
- * account does, a calculation takes that account's permissions from `deps`.
+ * account does, a calculation takes that account's `ability`.
  */
 export type ExpectedReports = Record<
   string,
-  {account: string; calculate(db: Deps['db'], today: Day, deps: Deps): Promise<Answer>}
+  {account: string; calculate(db: Deps['db'], today: Day, deps: Deps, ability: Ability): Promise<Answer>}
 >
 
 /** Counts rows by their keys, or adds up `amountOf`. A null key is one that is not recorded. */
@@ -82,24 +82,35 @@ async function readAnswer(client: Client, href: string): Promise<Answer> {
   return Object.fromEntries(cells.flatMap(({href, value}) => (href ? [[keysOf(href).join('|'), value]] : [])))
 }
 
-/** Checks every ready report of a module. Returns the titles of those whose answer is empty. */
-export async function checkReadyReports(t: ExecutionContext, deps: Deps, nobody: Client, module: Module) {
+/** Returns what each ready report of a module shows, beside its independent calculation. */
+export async function readReadyReports(
+  deps: Deps,
+  module: Module,
+  signIn: (account: string) => Promise<{client: Client; username: string}>,
+) {
   const reports = ((await module.lists?.()) ?? []).flatMap((list) =>
     (list.reports ?? []).map((report) => ({list, report})),
   )
   const expected: ExpectedReports = reports.length > 0 ? (await import(`./${module.name}.ts`)).expectedReports : {}
-  t.deepEqual(Object.keys(expected).sort(), reports.map(({report}) => report.title).sort())
+  assert.deepEqual(Object.keys(expected).sort(), reports.map(({report}) => report.title).sort())
   const today = deps.clock.today()
-  const empty: string[] = []
+  const answers = []
   for (const {list, report} of reports) {
-    const own = expected[report.title]
-    if (!own) continue
-    const client = await signedInClient(deps, nobody, own.account)
+    const {account, calculate} = expected[report.title] as ExpectedReports[string]
+    const {client, username} = await signIn(account)
     const href = readyReportPath(list, report, today)
-    t.is((await client.get(href)).status, 200, href)
-    const answer = await own.calculate(deps.db, today, deps)
-    t.deepEqual(await readAnswer(client, href), Array.isArray(answer) ? answer.toSorted() : answer, report.title)
-    if (Object.keys(answer).length === 0) empty.push(report.title)
+    assert.equal((await client.get(href)).status, 200, href)
+    const answer = await calculate(
+      deps.db,
+      today,
+      deps,
+      await deps.abilityOf(await loadActorByUsername(deps, username)),
+    )
+    answers.push({
+      title: report.title,
+      shown: await readAnswer(client, href),
+      expected: Array.isArray(answer) ? answer.toSorted() : answer,
+    })
   }
-  return empty
+  return answers
 }

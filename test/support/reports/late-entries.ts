@@ -1,14 +1,13 @@
-import type {Deps} from '#core'
+import type {Ability, Deps} from '#core'
 import {applyDisclosureRules} from '#services/history'
 import {selectPaperSignatures} from '#services/signatures'
 import {addMonths, type Day} from '#thai'
 import {band, dayCount, type ExpectedReports, tally} from './expected.ts'
-import {loadAbility} from './permissions.ts'
 
 const account = 'chief-auditor'
 
 /** Counts the entries of the last twelve months. A secret record hides its value, and some are hidden altogether. */
-async function countLateEntries(deps: Deps, today: Day, by: 'recordedByName' | 'subject') {
+async function countLateEntries(deps: Deps, ability: Ability, today: Day, by: 'recordedByName' | 'subject') {
   const {db} = deps
   const firstDay = addMonths(`${today.slice(0, 7)}-01`, -11)
   const entries = [
@@ -16,7 +15,7 @@ async function countLateEntries(deps: Deps, today: Day, by: 'recordedByName' | '
     ...(await db.selectFrom('lateEntry').selectAll().execute()),
   ]
   const late = entries.filter(({doneOn, recordedOn}) => doneOn < recordedOn && recordedOn >= firstDay)
-  return tally(await applyDisclosureRules(deps, await loadAbility(deps, account), late), (entry) => [
+  return tally(await applyDisclosureRules(deps, ability, late), (entry) => [
     entry.access === 'secret' ? '(hidden)' : entry[by],
     band(dayCount(entry.doneOn, entry.recordedOn), [1, 8, 31, 91]),
   ])
@@ -25,7 +24,10 @@ async function countLateEntries(deps: Deps, today: Day, by: 'recordedByName' | '
 export const expectedReports: ExpectedReports = {
   'paperRecord.reports.byPerson': {
     account,
-    calculate: (_, today, deps) => countLateEntries(deps, today, 'recordedByName'),
+    calculate: (_, today, deps, ability) => countLateEntries(deps, ability, today, 'recordedByName'),
   },
-  'paperRecord.reports.byKind': {account, calculate: (_, today, deps) => countLateEntries(deps, today, 'subject')},
+  'paperRecord.reports.byKind': {
+    account,
+    calculate: (_, today, deps, ability) => countLateEntries(deps, ability, today, 'subject'),
+  },
 }

@@ -9,6 +9,7 @@ import {formerPostHolderAccessCheck} from './checks/former-posts.ts'
 import {figuresMatchModelCheck} from './checks/model-figures.ts'
 import {unfinishedWorkVisibilityCheck} from './checks/open-matters.ts'
 import {issuedDocumentsCheck} from './checks/papers.ts'
+import {readyReportsCheck} from './checks/ready-reports.ts'
 import {figuresMatchAcrossPagesCheck} from './checks/same-figures.ts'
 import {isDutyBreached} from './model/law.ts'
 import {simulationStartDay} from './office.ts'
@@ -26,6 +27,7 @@ const allChecks = [
   figuresMatchModelCheck,
   deadlineListCheck,
   closedYearsCheck,
+  readyReportsCheck,
   queryCacheCheck,
 ]
 
@@ -33,7 +35,13 @@ const allChecks = [
  * These checks are skipped unless every simulation scenario runs, because the pages that they read would otherwise have
  * no data.
  */
-const checksOfWholeOffice = [amountsCheck, figuresMatchAcrossPagesCheck, deadlineListCheck, closedYearsCheck]
+const checksOfWholeOffice = [
+  amountsCheck,
+  figuresMatchAcrossPagesCheck,
+  deadlineListCheck,
+  closedYearsCheck,
+  readyReportsCheck,
+]
 
 export async function simulate(
   options: SimulationOptions & {everyNight: boolean; keepsGoing: boolean},
