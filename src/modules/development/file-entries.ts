@@ -2,7 +2,6 @@
 import {type Ability, canSome, listPermissionRowFilters} from '#core'
 import {agencyColumn, nameColumn, officialPath, personnelTypes, unitDirectory} from '#modules/personnel'
 import type {ListColumn, ListQuery, ListRequest} from '#services/lists'
-import {fullName} from '#thai'
 import {type FileEntry, type FileEntryQuery, listFileEntries} from './file-entries.store.ts'
 
 /** Whether the user may read a field in the files of a unit, and not only in their own file. */
@@ -28,7 +27,7 @@ export async function openFileEntries(
   const name = (query.q ?? '').trim().slice(0, 100)
   const wanted: FileEntryQuery = {kind, action: purpose === 'export' ? 'export' : 'read', name}
   const all: ListColumn<FileEntry>[] = [
-    {...nameColumn<FileEntry>(t), text: fullName, width: 'wide'},
+    {...nameColumn<FileEntry>(t), width: 'wide'},
     agencyColumn<FileEntry>(await unitDirectory(db), (row) => row.unitId, t),
     ...columns,
     {

@@ -72,7 +72,7 @@ export const individualPlanList = defineList<Row>({
     const deleted = count > 0 ? t('disposal.uncounted', {count}) : null
     return {
       columns: [
-        {...nameColumn<Row>(t), label: t('individualPlan.field.official'), text: fullName, width: 'wide'},
+        {...nameColumn<Row>(t), label: t('individualPlan.field.official'), width: 'wide'},
         agencyColumn<Row>(await unitDirectory(db, day), (row) => row.unitOnDay, t),
         {name: 'superior', label: t('individualPlan.field.superiorName'), value: (row) => row.superiorName},
         {

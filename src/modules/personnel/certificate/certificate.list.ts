@@ -1,7 +1,6 @@
 // The certificates that HR has to issue, and those already answered.
 import {canSome} from '#core'
 import {defineList, instantValues, notApplicable, translatedCodes} from '#services/lists'
-import {fullName} from '#thai'
 import {buildTranslatedOptions, withQuery} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
@@ -27,7 +26,7 @@ export const certificateList = defineList<CertificateRow>({
     const itemOf = (row: CertificateRow) => certificateItem(row, ability, t)
     return {
       columns: [
-        {...nameColumn<CertificateRow>(t), text: fullName, width: 'wide'},
+        {...nameColumn<CertificateRow>(t), width: 'wide'},
         {
           name: 'number',
           label: t('certificate.number'),

@@ -2,7 +2,7 @@
 
 import {type Ability, can, type Reader, type Translate} from '#core'
 import {defineList, type ListColumn, type ListQuery, notApplicable, translatedCodes} from '#services/lists'
-import {addDays, type Day, fiscalYearOf, fullName, readThaiDate} from '#thai'
+import {addDays, type Day, fiscalYearOf, readThaiDate} from '#thai'
 import {buildTranslatedOptions, toFiscalYearOptions} from '#web'
 import {choiceFilter, idFilter, readFilters, yearFilter} from '#web/fields'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
@@ -65,7 +65,7 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Row>[]
   })
   const quantity = {kind: 'number', sortOnly: true, bands: [2, 4, 11, 31]} as const
   return [
-    {...nameColumn<Row>(t), text: fullName, width: 'wide'},
+    {...nameColumn<Row>(t), width: 'wide'},
     coded('kind', leaveKinds),
     agencyColumn<Row>(directory, (row) => row.takenInUnitId, t),
     {...day('fromDay'), remarks: (row) => [row.startsAtNoon === 1 && t('leave.list.afternoon')]},

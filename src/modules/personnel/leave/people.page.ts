@@ -3,7 +3,7 @@
 import type {NewEvent, Translate} from '#core'
 import type {ListColumn, ListQuery, ListRequest} from '#services/lists'
 import {formatNumber} from '#thai'
-import {agencyColumn, nameColumn} from '../list-columns.ts'
+import {agencyColumn} from '../list-columns.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import type {LeaveTotalMismatch} from './half-year.store.ts'
 import {type LeaveTablePerson, type LeaveTableQuery, loadLeaveTableRows} from './table-rows.ts'
@@ -40,7 +40,14 @@ export const createLeavePeoplePager =
   }
 
 export function buildLeavePeopleColumns<Row extends LeaveTablePerson>(directory: UnitDirectory, t: Translate) {
-  const name: ListColumn<Row> = {...nameColumn<Row>(t), text: (row) => row.name, width: 'wide'}
+  const name: ListColumn<Row> = {
+    name: 'name',
+    label: t('personnel.official.name'),
+    value: (row) => `${row.firstName} ${row.surname}`,
+    text: (row) => row.name,
+    sortOnly: true,
+    width: 'wide',
+  }
   const unit: ListColumn<Row> = {
     name: 'unit',
     label: t('leave.field.unit'),

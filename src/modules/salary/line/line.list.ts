@@ -2,7 +2,7 @@
 import {canSome, type Translate} from '#core'
 import {agencyColumn, nameColumn, type UnitDirectory, unitDirectory} from '#modules/personnel'
 import {defineList, type ListColumn, pageByOffset, translatedCodes} from '#services/lists'
-import {formatDay, fullName} from '#thai'
+import {formatDay} from '#thai'
 import {choiceFilter, readFilters} from '#web/fields'
 import {roundsCrumb, salaryLinePath, salaryLinesPath} from '../round/round.ts'
 import {eligibilityVerdicts} from '../tables.ts'
@@ -16,7 +16,7 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Ordere
     value: (row) => row[name],
   })
   return [
-    {...nameColumn<OrderedLine>(t), text: fullName, width: 'wide'},
+    {...nameColumn<OrderedLine>(t), width: 'wide'},
     agencyColumn<OrderedLine>(directory, (row) => row.unitId, t),
     {name: 'effectiveOn', label: t('salaryRound.field.effectiveOn'), kind: 'day', value: (row) => row.effectiveOn},
     {name: 'staffKind', label: t('salaryRound.field.staffKind'), value: (row) => row.staffKind},
