@@ -1,4 +1,13 @@
-import {type Ability, cached, type Reader, rawQuery, visible, yieldToEventLoop} from '#core'
+import {
+  type Ability,
+  buildConcatenatedQuery,
+  cached,
+  type Reader,
+  rawQuery,
+  runConcatenatedQuery,
+  visible,
+  yieldToEventLoop,
+} from '#core'
 import {pluckIds} from '#lib'
 import {addDays, type Day} from '#thai'
 import type {OfficialNameParts} from '../entry/name-history.ts'
@@ -73,22 +82,42 @@ const listAgencyChanges = (postings: readonly Posting[], directory: UnitDirector
 
 const batchSize = 2000
 
+const officialColumns = {
+  id: 'id',
+  title: 'title',
+  firstName: 'first_name',
+  surname: 'surname',
+  enteredOn: 'entered_on',
+  retiresOn: 'retires_on',
+  personnelType: 'personnel_type',
+  unitId: 'unit_id',
+}
+
+const postingColumns = {
+  officialId: 'official_id',
+  validFrom: 'valid_from',
+  unitId: 'unit_id',
+  positionTitle: 'position_title',
+  positionType: 'position_type',
+  positionLevel: 'position_level',
+  formerPersonnelType: 'former_personnel_type',
+}
+
 /** Loads the officials after an id with their postings, earliest first and one for each date. */
 async function loadBatch(db: Reader, after: string, today: Day) {
-  const officials = await rawQuery<Official>(
+  const officialsQuery = buildConcatenatedQuery<Official>(
     db,
-    `select id, title, first_name as firstName, surname, entered_on as enteredOn, retires_on as retiresOn,
-      personnel_type as personnelType, unit_id as unitId from official where id > ? order by id limit ${batchSize}`,
-    [after],
+    {columns: officialColumns, order: ['id']},
+    (selected) => `select ${selected} from official where id > ? order by id limit ${batchSize}`,
   )
-  const rows = await rawQuery<Posting>(
+  const postingsQuery = buildConcatenatedQuery<Posting>(
     db,
-    `select official_id as officialId, valid_from as validFrom, unit_id as unitId, position_title as positionTitle,
-      position_type as positionType, position_level as positionLevel, former_personnel_type as formerPersonnelType
-      from official_posting where official_id > ? and official_id <= ? and superseded_at is null
-      and coalesce(valid_from, '') <= ? order by official_id, valid_from, id`,
-    [after, officials.at(-1)?.id ?? '', today],
+    {columns: postingColumns, order: ['officialId']},
+    (selected) => `select ${selected} from official_posting where official_id > ? and official_id <= ?
+      and superseded_at is null and coalesce(valid_from, '') <= ? order by official_id, valid_from, id`,
   )
+  const officials = await runConcatenatedQuery(db, officialsQuery, [after])
+  const rows = await runConcatenatedQuery(db, postingsQuery, [after, officials.at(-1)?.id ?? '', today])
   const latest = rows.filter(
     ({officialId, validFrom}, at) => rows[at + 1]?.officialId !== officialId || rows[at + 1]?.validFrom !== validFrom,
   )
@@ -102,11 +131,12 @@ async function loadBatch(db: Reader, after: string, today: Day) {
 export const loadMovements = cached(async (db: Reader, today: Day) => {
   const directory = await unitDirectory(db)
   const statuses = await loadStatusesOfLeavers(db, today)
+  const renamed = db.selectFrom('officialEntry').select('officialId as id').distinct().where('kind', '=', 'name')
+  const nameOf = await loadFormerNameLookup(db, pluckIds(await renamed.execute()))
   const movements: Movement[] = []
   const undated: string[] = []
   for (let after: string | undefined = ''; after !== undefined; await yieldToEventLoop()) {
     const {officials, postings} = await loadBatch(db, after, today)
-    const nameOf = await loadFormerNameLookup(db, pluckIds(officials))
     for (const official of officials.filter(({enteredOn}) => enteredOn <= today)) {
       const own = postings.get(official.id) ?? []
       const history = statuses.get(official.id) ?? []

@@ -26,6 +26,7 @@ import {
   countRetirements,
   countRetirementsWithOrder,
   type DepartureOrder,
+  listRetirementDates,
   listRetirements,
   loadPendingDepartureOrders,
   type Retirement,
@@ -38,6 +39,8 @@ const dateColumns = ['lastDay', 'retiresOn', 'year']
 
 function buildColumns({ability, today, t}: ListRequest, directory: UnitDirectory): ListColumn<Row>[] {
   const label = (name: string) => t(`personnel.official.${name}`)
+  // Nearly everybody retires on a 1 October, so there are few dates to calculate.
+  const lastDayOf = new Map<string, string>()
   const yearOf = new Map<string, string>()
   return [
     nameColumn<Row>(t),
@@ -64,7 +67,7 @@ function buildColumns({ability, today, t}: ListRequest, directory: UnitDirectory
       name: 'lastDay',
       label: t('personnel.retirement.lastDay'),
       kind: 'day',
-      value: ({retiresOn}) => retiresOn && addDays(retiresOn, -1),
+      value: ({retiresOn}) => retiresOn && lastDayOf.getOrInsertComputed(retiresOn, (day) => addDays(day, -1)),
       sortOnly: true,
     },
     {
@@ -198,7 +201,12 @@ export const retirementList = defineList<Row>({
     return {
       columns: buildColumns(request, directory),
       readPage,
-      readAll: async (columnNames) => withDetails((await readPage({}, total)).rows, columnNames),
+      async readAll(columnNames) {
+        const isTable = query.countBy?.split(',').some(Boolean)
+        if (isTable && columnNames.every((name) => name === 'agency' || dateColumns.includes(name)))
+          return (await listRetirementDates(db, ability, question)) as Row[]
+        return withDetails((await readPage({}, total)).rows, columnNames)
+      },
       withDetails,
       implied,
       shown: ['name', 'positionTitle', 'level', 'agency', 'kind', 'retiresOn', 'order'],

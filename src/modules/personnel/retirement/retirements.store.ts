@@ -78,6 +78,10 @@ export const listUnrecordedRetirements = cached(async (db: Reader, today: Day) =
   })
 })
 
+/** Lists only the date and the unit of each retirement, which an index holds. */
+export const listRetirementDates = (db: Reader, ability: Ability, query: RetirementQuery) =>
+  runQueryWithCache(db, selectRetiring(db, ability, query).select(['unitId', 'retiresOn']))
+
 export type Retirement = Awaited<ReturnType<typeof listRetirements>>[number]
 
 /** Lists up to `limit` retiring officials after the cursor, sorted by retirement date and then by name. */

@@ -22,7 +22,7 @@ import {type OfficialListCursor, officialListColumns} from '../official/search/i
 import {listFutureEntrants} from '../official/staff.store.ts'
 import {loadOfficialsOnStudyLeave} from '../official/study-leave.store.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
-import {applyExpectedOrders} from '../order/ordered-future.store.ts'
+import {applyExpectedOrders, loadOrdersOverlay} from '../order/ordered-future.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
   createFieldCheck,
@@ -36,12 +36,14 @@ import {
 import {listFileFilterColumns, type RosterFilter} from './roster.filter.ts'
 import {
   loadDegreesOnDate,
+  loadFieldsOnDate,
   loadLastTrainingDays,
   loadPostingsUpToDate,
   loadRosterBatch,
   loadStoredFields,
   type RosterQuery,
   type RosterRow,
+  readsAllOfficials,
   rosterBatchSize,
 } from './roster.store.ts'
 
@@ -60,8 +62,14 @@ const none: readonly never[] = []
 
 /** Replaces the salary and the date of the position with those of another day. */
 async function applyDatedFields({db}: Deps, rows: readonly StaffRow[], names: readonly FileColumnName[], day: Day) {
-  if (!names.includes('salary') && !names.includes('positionSince')) return
+  const fields = (['salary', 'positionSince'] as const).filter((name) => names.includes(name))
+  if (fields.length === 0) return
   const ids = pluckIds(rows)
+  if (!(await loadOrdersOverlay(db, day))) {
+    const dated = await loadFieldsOnDate(db, ids, fields, day)
+    for (const row of rows) Object.assign(row, dated.get(row.id))
+    return
+  }
   const salaries = await loadDatedRowsInForce(db, 'officialSalary', ids, day)
   const postings = await loadDatedRowsInForce(db, 'officialPosting', ids, day)
   await applyExpectedOrders(db, day, salaries, postings)
@@ -163,13 +171,16 @@ export type RosterRequest = {
   filter: RosterFilter
   action: 'read' | 'export'
   /**
-   * Whether the rows are shown only as totals. They then lack what no column needs. For a past date, they include those
+   * Whether the rows are shown only as totals. They then have no order, and lack what no column needs. For a past date, they include those
    * who have since moved out of the reader's units.
    */
   isTable: boolean
 }
 
-/** Builds the query, and lists the officials of that day who have moved away and are counted nevertheless. */
+/**
+ * Builds the query. The officials must be in `units` today, except for `movedOut`, who have moved away since the
+ * roster's date and are counted nevertheless.
+ */
 async function prepareQuery({db}: Deps, ability: Ability, {filter, action, isTable}: RosterRequest, today: Day) {
   const {moment, indexed} = filter
   const directory = await unitDirectory(db, moment?.asOf)
@@ -182,36 +193,41 @@ async function prepareQuery({db}: Deps, ability: Ability, {filter, action, isTab
   if (!moment) {
     const narrowed = applyFilterToOfficialScope(scope, stored, directory)
     const strategy = await chooseOfficialListStrategy(db, scope, stored, narrowed)
-    return {question: {...narrowed, ...strategy, within: null} satisfies RosterQuery, movedOut: [], scope}
+    return {
+      question: {...narrowed, ...strategy, within: null} satisfies RosterQuery,
+      movedOut: [],
+      units: narrowed.units,
+    }
   }
   // A search by text matches today's position, which the former agency must not learn in this way.
   const countsMovedOut = isTable && moment.asOf < today && indexed.text === ''
   const movedOut = countsMovedOut ? (await loadTransfersSince(db, scope.units, moment.asOf)).movedOut : []
   const past = await buildPastOfficialListQuery(db, scope, stored, directory, moment.asOf)
   const units = past.units && [...new Set([...past.units, ...movedOut.map(({unitToday}) => unitToday)])]
-  return {question: {...past, units}, movedOut, scope}
+  return {question: {...past, units}, movedOut, units: scope.units}
 }
 
 async function readRows(deps: Deps, ability: Ability, request: RosterRequest, columnNames: string[], today: Day) {
   const {filter, isTable} = request
   const {moment, indexed} = filter
   const day = moment?.asOf ?? today
-  const {question, movedOut, scope} = await prepareQuery(deps, ability, request, today)
+  const {question, movedOut, units} = await prepareQuery(deps, ability, request, today)
   const reader = {deps, ability, moment, today, may: createFieldCheck(ability)}
   const names = [...new Set([...columnNames.filter(isFileColumn), ...listFileFilterColumns(filter)])]
   const byLeave = isStudyLeaveFilter(filter)
   const byRetirement = excludesRetirees(filter, today)
   const fields: (keyof RosterRow)[] = [
-    ...(isTable ? [] : (Object.keys(officialListColumns) as (keyof RosterRow)[])),
+    'unitToday',
+    ...(isTable ? [] : ([...Object.keys(officialListColumns), 'nameKey'] as (keyof RosterRow)[])),
     ...columnNames.flatMap((name) => positionFields[name] ?? []),
     ...listReadFields(names),
-    ...(moment ? (['unitToday', 'retiresOn'] as const) : []),
+    ...(byRetirement ? (['retiresOn'] as const) : []),
     ...(byLeave ? (['status'] as const) : []),
   ]
   const studying = await loadOfficialsOnStudyLeave(deps.db, day)
   const entrants = new Map(moment ? [] : (await listFutureEntrants(deps.db, today)).map((it) => [it.id, it.enteredOn]))
   const formerUnits = new Map(movedOut.map(({id, unitId}) => [id, unitId]))
-  const ownUnits = new Set(scope.units)
+  const ownUnits = units && new Set(units)
   const holders = readNationalId(indexed.text).ok
     ? pluckIds((await loadOfficialListPage(deps, ability, {q: indexed.text})).rows)
     : null
@@ -228,7 +244,7 @@ async function readRows(deps: Deps, ability: Ability, request: RosterRequest, co
     !(row.entersOn && indexed.only.status) &&
     !(byLeave && row.status !== indexed.only.status) &&
     !(byRetirement && row.retiresOn !== null && row.retiresOn <= day) &&
-    (formerUnits.size === 0 || ownUnits.has(row.unitToday)) &&
+    (ownUnits?.has(row.unitToday) ?? true) &&
     (holders?.includes(row.id) ?? true)
 
   const passes = createFileFilter(filter)
@@ -243,7 +259,8 @@ async function readRows(deps: Deps, ability: Ability, request: RosterRequest, co
     all.push(...(moment && !isTable ? await withPastNames(deps.db, rows, moment, mayKnow) : rows))
     from = read[rosterBatchSize - 1]
   }
-  return all
+  if (isTable || !readsAllOfficials(question)) return all
+  return all.sort((one, other) => (one.nameKey === other.nameKey ? 0 : one.nameKey < other.nameKey ? -1 : 1))
 }
 
 const readCachedRows = cached((_, deps: Deps, ability: Ability, request: string, names: string[], today: Day) =>

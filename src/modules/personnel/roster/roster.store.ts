@@ -26,6 +26,7 @@ const storedColumns = {
   salary: 'official.salary',
   nationalIdSealed: 'official.national_id_sealed',
   unitToday: 'official.unit_id',
+  nameKey: 'official.sort_key',
   nameWithoutTitle: "concat(official.first_name, ' ', official.surname)",
 } as const
 
@@ -34,14 +35,24 @@ const storedColumns = {
  * determines permissions regardless of the roster's date.
  */
 export type RosterRow = PastOfficialListRow &
-  Pick<OfficialTable, keyof typeof storedColumns & keyof OfficialTable> & {unitToday: string; nameWithoutTitle: string}
+  Pick<OfficialTable, keyof typeof storedColumns & keyof OfficialTable> &
+  Record<'unitToday' | 'nameKey' | 'nameWithoutTitle', string>
 
 export type RosterQuery = Omit<PastOfficialListQuery, 'from' | 'back' | 'limit'>
 
 /** The number of officials per batch, small enough that other requests are served between batches. */
 export const rosterBatchSize = 1000
 
-/** Loads some fields of the next batch of officials in name order, as they are today or were at a moment. */
+/**
+ * Whether a query covers so many officials that it reads all of them in the order of their ids, which is how they are
+ * stored. That is several times faster than to fetch each row in the order of names.
+ */
+export const readsAllOfficials = ({wide, text, within}: RosterQuery): boolean => wide && text === '' && within === null
+
+/**
+ * Loads some fields of the next batch of officials, as they are today or were at a moment. If `readsAllOfficials`, the
+ * caller must drop those of other units, and sort the rest by `nameKey`.
+ */
 export function loadRosterBatch(
   db: Reader,
   question: RosterQuery,
@@ -50,11 +61,23 @@ export function loadRosterBatch(
   from: OfficialListCursor | null,
 ) {
   const view = moment ? buildPastOfficialsView(moment, question) : currentOfficialsView
-  const all = {...view.columns, ...storedColumns}
+  const byId = readsAllOfficials(question)
+  const all = {...view.columns, ...storedColumns, ...(byId && {sortKey: 'official.id'})}
   const names = [...new Set(['id', 'sortKey', ...fields] as const)]
   const columns = Object.fromEntries(names.map((name) => [name, all[name]])) as typeof all
   const chosen = {...view, name: `${names} of ${view.name}`, columns}
-  return listOfficialsWithChosenColumns<RosterRow>(db, {...question, from, back: false, limit: rosterBatchSize}, chosen)
+  const place = {from, back: false, limit: rosterBatchSize}
+  if (!byId) return listOfficialsWithChosenColumns<RosterRow>(db, {...question, ...place}, chosen)
+  const where = {
+    text: [view.where.text, 'official.id > ?'].filter(Boolean).join(' and '),
+    values: [...view.where.values, from?.id ?? ''],
+    leads: true,
+  }
+  return listOfficialsWithChosenColumns<RosterRow>(
+    db,
+    {...question, ...place, units: null, from: null},
+    {...chosen, where},
+  )
 }
 
 /**
@@ -70,6 +93,20 @@ export async function loadStoredFields(db: Reader, ids: string[], fields: readon
   const text = `select id, ${selected.map(([name, column]) => `${column} as ${name}`).join(', ')}
     from official where id in (${placeholders})`
   return new Map((await rawQuery<Partial<RosterRow>>(db, text, padded(ids))).map((row) => [row.id, row]))
+}
+
+const datedColumns = {salary: 'salary from official_salary', positionSince: 'position_since from official_posting'}
+
+/** Loads the values that were in force on a day, without the orders that are yet to be applied. */
+export async function loadFieldsOnDate(db: Reader, ids: string[], fields: (keyof typeof datedColumns)[], day: Day) {
+  const selected = fields.map(
+    (name) => `(select dated.${datedColumns[name]} dated where dated.official_id = official.id
+      and dated.superseded_at is null and (dated.valid_from is null or dated.valid_from <= ?)
+      order by dated.valid_from desc, dated.id desc limit 1) as ${name}`,
+  )
+  const text = `select id, ${selected.join(', ')} from official where id in (${placeholders})`
+  const rows = await rawQuery<Partial<RosterRow>>(db, text, [...fields.map(() => day), ...padded(ids)])
+  return new Map(rows.map((row) => [row.id, row]))
 }
 
 /** The degrees that these officials had on a day, earliest first. */
