@@ -1,13 +1,12 @@
 // The columns that several lists of people and posts share for sorting and counting.
 import {type Ability, canSome, type Translate} from '#core'
 import {type ListColumn, notApplicable, translatedCodes} from '#services/lists'
-import {fullName} from '#thai'
 import {formatPositionLevel} from './official/official.ts'
 import {type OrderState, orderPath} from './order/order.ts'
 import {rankedPositionLevels} from './position/position-level.ts'
 import type {UnitDirectory} from './unit/unit-directory.ts'
 
-type Named = {title: string; firstName: string; surname: string}
+type Named = {firstName: string; surname: string}
 
 /** The names of the position levels, lowest first. */
 export const rankedLevelNames = rankedPositionLevels.map(([type, level]) => formatPositionLevel(type, level) ?? level)
@@ -17,7 +16,6 @@ export const nameColumn = <Row extends Named>(t: Translate): ListColumn<Row> => 
   name: 'name',
   label: t('personnel.official.name'),
   value: ({firstName, surname}) => `${firstName} ${surname}`,
-  text: fullName,
   sortOnly: true,
 })
 
@@ -82,6 +80,7 @@ export function pendingOrderColumn<Row extends {order?: {orderId: string; state:
     value: ({order}) => order?.state ?? notApplicable,
     ...translatedCodes(pendingStates, 'order.state', t),
     notApplicableLabel: t('personnel.retirement.noOrder'),
+    width: 'nowrap',
     href: ({order}) => (order ? orderPath(order.orderId) : null),
   }
   return canSome(ability, 'read', 'Order') ? [column] : []

@@ -9,7 +9,7 @@ import {
   listFilteredColumnNames,
   notApplicable,
 } from '#services/lists'
-import {type Day, daysBetween} from '#thai'
+import {type Day, daysBetween, fullName} from '#thai'
 import {withQuery} from '#web'
 import {decodeDateCursor, encodeDateCursor} from '../date-cursor.ts'
 import {loadContractEntries} from '../entry/entry.store.ts'
@@ -49,7 +49,7 @@ function buildColumns({ability, today, t}: ListRequest, directory: UnitDirectory
       : t('personnel.probation.left', {count: days})
   }
   return [
-    nameColumn<Row>(t),
+    {...nameColumn<Row>(t), text: fullName},
     {name: 'positionTitle', label: t('personnel.official.position'), value: (row) => row.positionTitle, under: 'name'},
     agencyColumn<Row>(directory, (row) => row.unitId, t),
     {

@@ -3,14 +3,14 @@ import {can, canSome} from '#core'
 import {isLegalBasisUnconfirmed} from '#core/rules'
 import {pluckIds} from '#lib'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
-import {type Day, daysBetween, endOfTime} from '#thai'
+import {type Day, daysBetween, endOfTime, fullName} from '#thai'
 import {withQuery} from '#web'
 import {agencyColumn, nameColumn, pendingOrderColumn, rankedLevelNames} from '../list-columns.ts'
 import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {formatPositionLevel, officialPath, officialsPath} from '../official/official.ts'
 import {findPendingOrdersByOfficial} from '../order/list/list.store.ts'
-import {newOrderForOfficialPath, type OrderState} from '../order/order.ts'
+import {newOrderForOfficialPath, type OrderState, orderPath} from '../order/order.ts'
 import {canReadRosterColumn} from '../roster/columns.ts'
 import {listReadableUnitOptions} from '../roster/roster.filter.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
@@ -60,7 +60,7 @@ function buildColumns({ability, today, t}: ListRequest, directory: UnitDirectory
       ? t('personnel.contract.over', {count: daysBetween(day, today)})
       : t(day === today ? 'personnel.probation.today' : 'personnel.probation.left', {count: daysBetween(today, day)})
   return [
-    nameColumn<Row>(t),
+    {...nameColumn<Row>(t), text: fullName},
     {name: 'positionTitle', label: t('personnel.official.position'), value: (row) => row.positionTitle, under: 'name'},
     {
       name: 'level',
@@ -70,7 +70,7 @@ function buildColumns({ability, today, t}: ListRequest, directory: UnitDirectory
       under: 'name',
     },
     agencyColumn<Row>(directory, (row) => row.unitId, t),
-    {...named('since'), kind: 'day', value: (row) => row.onProbationSince, under: 'name'},
+    {...named('since'), kind: 'day', value: (row) => row.onProbationSince},
     {...named('made'), kind: 'number', value: (row) => row.probationEvaluations},
     {...named('extended'), kind: 'number', value: extensionsOf},
     ...(['first', 'last'] as const).map(
@@ -93,6 +93,20 @@ function buildColumns({ability, today, t}: ListRequest, directory: UnitDirectory
       remarks: ({evaluations: {next}}) => [next && describeDue(next)],
     },
     ...pendingOrderColumn<Row>(ability, t('personnel.probation.head.order'), t),
+  ]
+}
+
+function listActions({ability, t}: ListRequest, row: Row) {
+  const {id, state, order} = row
+  const canRecord = state !== 'evaluated' && can(ability, 'correct', 'Official', row)
+  const canDraft = state === 'evaluated' && !order && canSome(ability, 'draft', 'Order')
+  return [
+    canRecord && {label: t('personnel.probation.record'), href: probationEvaluationPath(id)},
+    order && {label: `${t('order.one')} · ${t(`order.state.${order.state}`)}`, href: orderPath(order.orderId)},
+    ...(canDraft ? resultKinds : []).map((kind) => ({
+      label: t(`personnel.probation.order.${kind}`),
+      href: newOrderForOfficialPath(kind, id),
+    })),
   ]
 }
 
@@ -123,20 +137,9 @@ export const probationList = defineList<Row>({
     return {
       columns: buildColumns(request, directory),
       readAll: () => inTab(tab),
-      shown: ['name', 'positionTitle', 'level', 'since', 'agency', 'first', 'last', 'state', 'order'],
+      shown: ['name', 'positionTitle', 'level', 'agency', 'since', 'first', 'last', 'state'],
       href: ({id}) => officialPath(id),
-      rowActions: (row) =>
-        row.state !== 'evaluated'
-          ? [
-              can(ability, 'correct', 'Official', row) && {
-                label: t('personnel.probation.record'),
-                href: probationEvaluationPath(row.id),
-              },
-            ]
-          : (!row.order && canSome(ability, 'draft', 'Order') ? resultKinds : []).map((kind) => ({
-              label: t(`personnel.probation.order.${kind}`),
-              href: newOrderForOfficialPath(kind, row.id),
-            })),
+      rowActions: (row) => listActions(request, row),
       filters: () => [
         {
           name: 'tab',

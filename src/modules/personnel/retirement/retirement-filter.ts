@@ -41,7 +41,8 @@ export type RetirementFilterName = keyof typeof choices
  * @throws Refusal invalid
  */
 export function readRetirementFilter(query: OfficialListParams, years: readonly number[]) {
-  const readYear = (text: string) => (text === 'all' ? text : years.find((year) => year === yearFilter(text)))
+  const readYear = (text: string): number | 'all' | undefined =>
+    text === 'all' ? text : years.find((year) => year === yearFilter(text))
   const {year, ...only} = readFilters(query, {...choiceFilters(choices), year: readYear})
   return {year, unit: (query.unit ?? '').slice(0, 26), only}
 }

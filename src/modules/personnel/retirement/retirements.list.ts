@@ -43,7 +43,7 @@ function buildColumns({ability, today, t}: ListRequest, directory: UnitDirectory
   const lastDayOf = new Map<string, string>()
   const yearOf = new Map<string, string>()
   return [
-    nameColumn<Row>(t),
+    {...nameColumn<Row>(t), text: fullName},
     {name: 'positionTitle', label: label('position'), value: (row) => row.positionTitle, isSelfExplanatory: true},
     {
       name: 'level',

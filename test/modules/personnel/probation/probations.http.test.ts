@@ -160,8 +160,7 @@ test('the probation calendar links a fully evaluated official to a prefilled ord
   const {location} = await hr.post('/personnel/orders', typed)
   t.is((await hr.getJson(location ?? '')).json().lines[0].name, 'นายครบ ใจดี')
   const [waiting] = (await hr.getJson(path)).json().items
-  t.is(cellOf(waiting, 'order').href, location)
-  t.deepEqual(waiting.actions, [])
+  t.deepEqual(waiting.actions, [{link: {label: 'คำสั่ง · ร่าง', href: location}, confirm: null}])
   const paper = {issuer: 'กรมบัญชีกลาง', number: '1', numberYear: '2570', orderedOn: '10/1/2570'}
   const signed = {signedByName: 'นายก', signedByPost: 'อธิบดี'}
   const recorded = await hr.post('/personnel/orders/recorded', {...typed, ...paper, ...signed})
