@@ -115,7 +115,7 @@ const levels = [
 const expectedOrders: Record<string, Record<string, string[]>> = {
   'hr-head': {
     '/personnel/officials?countBy=level': levels,
-    '/personnel/officials/retirements?from=2570&to=2579&countBy=level': levels,
+    '/personnel/officials/retirements?countBy=level': levels,
     '/appraisal/scores?countBy=level': levels,
     '/personnel/positions?countBy=level': ['ทั่วไป ปฏิบัติงาน', 'วิชาการ ชำนาญการพิเศษ', 'อำนวยการ สูง', 'บริหาร สูง'],
     '/compliance/results?countBy=severity': labels('rules.severity', 'high medium low'),
@@ -178,7 +178,5 @@ test('every list says in print when it has only some of its rows, and leaves its
     t.is(text.includes('class="printed-rows"'), Boolean(page.next ?? page.pager?.next), path)
     t.false(text.includes('arrange-group'), path)
     if (page.items.length > 0) t.regex((await client.get(page.arrangement.countPanel.href)).text, /arrange-group/, path)
-    if (!path.startsWith('/personnel/officials?')) continue
-    t.regex((await client.get('/personnel/officials')).text, /ฉบับพิมพ์นี้มี 50 จาก \d{3} รายการ/)
   }
 })

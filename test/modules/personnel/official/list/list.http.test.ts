@@ -109,6 +109,8 @@ test('the pages of the list lead forwards and back', async (t) => {
   const second = await read(first.pager.next)
   t.like(second, {total: 53, items: {length: 3}, pager: {next: null}})
   t.deepEqual((await read(second.pager.previous)).items, first.items)
+  t.regex(first.printedRows, /50 จาก 53/)
+  t.is((await read(first.print)).items.length, 53)
 })
 
 test('the personnel workbook contains exactly the filtered list, and the trail records its row count and filters', async (t) => {
