@@ -68,7 +68,7 @@ export type OfficialListFilter = {
 }
 
 /** The query parameter name of each staff list filter. */
-export const officialFilterParameters: Record<OfficialFilterColumn, string> = {
+const officialFilterParameters: Record<OfficialFilterColumn, string> = {
   personnelType: 'kind',
   positionType: 'type',
   positionLevel: 'level',
