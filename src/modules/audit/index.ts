@@ -147,6 +147,7 @@ export const audit: Module = {
   tasks: taskSources,
   briefing: loadAuditBriefingItems,
   overview: auditOverviewCards,
+  unitCards: async (...args) => (await import('./unit-cards.ts')).loadUnitCards(...args),
   panels,
   livePages: {
     'audit-results': withUnrecordedPeriodNote(earliestAuditDatesSource, auditResultsLivePage),
@@ -198,6 +199,7 @@ export const audit: Module = {
       order: 3,
       under: [
         '/audit/papers',
+        '/audit/requests',
         '/audit/ledgers',
         '/audit/procedures',
         '/audit/matrix-library',

@@ -20,6 +20,7 @@ import {agencyLetterRoutes} from './fieldwork/report/agency-letter.routes.ts'
 import {distributionRoutes} from './fieldwork/report/distribution.routes.ts'
 import {letterPrintRoutes} from './fieldwork/report/letter-print.routes.ts'
 import {engagementReportRoutes} from './fieldwork/report/report.routes.ts'
+import {documentRequestList} from './fieldwork/request/document-request.list.ts'
 import {documentRequestRoutes} from './fieldwork/request/document-request.routes.ts'
 import {engagementClosingRoutes} from './fieldwork/stage/closing.routes.ts'
 import {fieldworkRoutes} from './fieldwork/stage/fieldwork.routes.ts'
@@ -103,6 +104,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   samplingCalculatorRoutes(router, deps)
   ledgerRoutes(router, deps)
   scheduleRoutes(router, deps)
+  serveList(router, deps, documentRequestList)
   documentRequestRoutes(router, deps)
   serveList(router, deps, findingList)
   listExportRoutes(router, deps, findingList)

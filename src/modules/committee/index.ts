@@ -135,6 +135,7 @@ export const committee: Module = {
   resolutionsForOrder: listResolutionsForOrder,
   citeResolutions,
   panels,
+  unitCards: async (...args) => (await import('./unit-cards.ts')).loadUnitCards(...args),
   firstSteps,
   tasks: taskSources,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,

@@ -162,6 +162,7 @@ export const damrongtham: Module = {
     defineTaskSource(audienceWithPermission('edit', 'Matter'), centreMatterTasks),
   ],
   overview: centreOverviewCards,
+  unitCards: async (...args) => (await import('./link/unit-cards.ts')).loadUnitCards(...args),
   disposables: {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
     'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermitRequests,

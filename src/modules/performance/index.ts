@@ -125,6 +125,7 @@ export const performance: Module = {
   ],
   briefing: agreementBriefingItems,
   overview: agreementOverviewCards,
+  unitCards: async (...args) => (await import('./dashboard/unit-cards.ts')).loadUnitCards(...args),
   jobs: {
     [createAppraisalsJob]: createRoundAppraisals,
     [syncAppraisalsJob]: syncAppraisalsNightly,

@@ -217,6 +217,7 @@ export {
   type SuccessorUnit,
 } from './unit/unit.store.ts'
 export {exampleUnitsCsvUrl, isSubunitWithinOffice} from './unit/unit.ts'
+export {buildOverdueCards, type UnitCardsLoader, type UnitCardsReader, type UnitScope} from './unit/unit-cards.ts'
 export {loadUnitChoices} from './unit/unit-choices.ts'
 export {
   type DirectoryUnit,
@@ -253,6 +254,7 @@ export const personnel: Module = {
   scopes,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
   lists: async () => (await import('./lists.ts')).lists,
+  unitCards: async (...args) => (await import('./staff-cards.ts')).loadStaffCards(...args),
   records: {
     ...personnelRecordKinds,
     ...personnelEntryRecordKinds,

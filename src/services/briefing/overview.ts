@@ -19,7 +19,7 @@ export type OverviewCard = {
   late: {label: string; href: string} | null
   chart: Chart | null
   /** Individual records to list instead of a figure and a chart, or further overdue work (`isLate`) below the figure. */
-  rows: {label: string; note: string; href: string; isLate: boolean}[]
+  rows: {label: string; note: string; href: string; isLate: boolean; icon?: string}[]
   note: {label: string; href: string | null} | null
   isWide: boolean
 }

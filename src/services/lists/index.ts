@@ -38,6 +38,7 @@ export {buildListRequest, openListView, readPages} from './list-view.ts'
 export {pageByOffset} from './offset-pages.ts'
 export {hasRefusedFilters, refuseFiltersOnPage} from './refused-filters.ts'
 export {readyReportPath, reportsPath, savedViewPath, savedViews, saveViewPath} from './saved-view.ts'
+export {readListSelection} from './selection-totals.ts'
 export {exportSheetFile, sendSpreadsheetExport} from './send-sheet.ts'
 export {
   type ExportFileFormat,

@@ -787,6 +787,8 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /audit/engagements/:id/requests/:request/delivery': audits,
   'POST /audit/engagements/:id/requests/:request/delivery': audits,
   'GET /audit/engagements/:id/follow-up/print': readsEngagement,
+  'GET /audit/requests': seesAuditors,
+  'GET /audit/requests/export.xlsx': seesAuditors,
   'GET /audit/findings': seesAuditors,
   'GET /audit/findings/export.xlsx': seesAuditors,
   'GET /audit/findings/export': seesAuditors,

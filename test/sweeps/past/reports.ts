@@ -336,6 +336,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     / /overview /monday(/print)? /alerts /assignments(/export.xlsx)? /appraisal/(assessors|waiting|waiting/export.xlsx)
     /appraisals/to-(assess|review) /audit /audits /audit/findings(/export.xlsx|/urgent)? /audit/torts(/export.xlsx)?
     /audit/coverage(/export.xlsx)?
+    /audit/requests(/export.xlsx)?
     /audit/quality(/improvements)? /compliance((/exceptions|/results)(/export.xlsx)?)? /committees
     /damrongtham(/links|/permissions)? /decisions(/folder|/folder/print|/paper|/proposed)? /duties/late
     /duties/(items|items/export.xlsx|late/export.xlsx) /audit/quality/improvements/export.xlsx

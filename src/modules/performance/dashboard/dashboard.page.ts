@@ -58,7 +58,7 @@ export const buildLastYearScoreCards = (
   })
 
 /** Builds the card with an agreement's score and the indicators that lower it most. */
-function agreementCard(scored: ScoredAgreement, href: string, t: Translate): OverviewCard {
+export function agreementCard(scored: ScoredAgreement, href: string, t: Translate): OverviewCard {
   const {agreement, measured, score, outdated} = scored
   const highest = highestScore(agreement.scale)
   const rows = rankAtRiskIndicators(measured)

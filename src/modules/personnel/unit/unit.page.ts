@@ -1,16 +1,17 @@
 import {type Ability, type Action, can, type Translate} from '#core'
+import type {OverviewCard} from '#services/briefing'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import {fact, type Panel, withQuery} from '#web'
-import {officialsPath} from '../official/official.ts'
+import {fact, type Panel} from '#web'
 import type {UnitStateTable} from '../tables.ts'
-import {collectUnitSubtree, type Unit, unitsPath} from './unit.ts'
+import {type Unit, unitsPath} from './unit.ts'
 import {sortSiblingUnits} from './unit-directory.ts'
 
 export type UnitPageData = {
   unit: Unit
   units: readonly Unit[]
   states: UnitStateTable[]
+  cards: OverviewCard[]
   panels: Panel[]
   history: RecordTimeline
   /** The number of staff in each unit whose people the user may see, or null if the user may see none. */
@@ -33,7 +34,7 @@ export function unitPage(read: UnitPageData, ability: Ability, lang: Lang, t: Tr
     state: statusBadge(unit, states[0], named, t),
     abbreviation: unit.abbreviation,
     facts: factsOf(unit, named, lang, t),
-    people: peopleOf(read, t),
+    cards: read.cards,
     parts: {
       title: t('personnel.unit.parts'),
       rows: subunitsOf(read, t),
@@ -99,20 +100,6 @@ function factsOf(unit: Unit, named: FindUnit, lang: Lang, t: Translate) {
     ...(unit.openedOn ? [plain('personnel.unit.openedOn', formatDay(unit.openedOn, lang, 'long'))] : []),
     ...(unit.closedOn ? [plain('personnel.unit.closedOn', formatDay(unit.closedOn, lang, 'long'))] : []),
   ]
-}
-
-function peopleOf({unit, units, people}: UnitPageData, t: Translate) {
-  if (!people) return null
-  const below = [...collectUnitSubtree(units, unit.id, 'belongs-to')]
-  const seen = below.filter((id) => people.has(id))
-  if (seen.length === 0) return null
-  const count = seen.reduce((sum, id) => sum + (people.get(id) ?? 0), 0)
-  return {
-    count,
-    own: people.get(unit.id) ?? null,
-    href: withQuery(officialsPath, {unit: unit.id}),
-    label: t('personnel.unit.people', {count}),
-  }
 }
 
 /** The units that belong to this one, and those that belong elsewhere but report to it. */

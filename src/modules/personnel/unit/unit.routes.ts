@@ -1,6 +1,7 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {invalid, notFound, orNotFound, sumCounts} from '#lib'
 import {loadTimeline} from '#services/history'
+import {buildListRequest} from '#services/lists'
 import {buildNormalisedSearchText, type Day, readThaiDate} from '#thai'
 import {
   type Ctx,
@@ -18,7 +19,8 @@ import {buildActingAppointmentsPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
 import {allUnits, findVisibleUnit, listUnitStates} from './unit.store.ts'
 import {parentColumnByHierarchy, type Unit, type UnitHierarchy, unitHierarchies, unitsPath} from './unit.ts'
-import {sortSiblingUnits} from './unit-directory.ts'
+import {buildUnitScope, loadUnitCards} from './unit-cards.ts'
+import {sortSiblingUnits, unitDirectory} from './unit-directory.ts'
 import {unitFormRoutes} from './unit-form.routes.ts'
 import {countVisibleStaff, loadOpenUnits, matchesUnitSearch} from './unit-list.ts'
 
@@ -206,9 +208,12 @@ async function showUnit(ctx: Ctx, deps: Deps): Promise<void> {
   const unit = orNotFound(await findVisibleUnit(deps.db, caller.ability, idParam(ctx)))
   const units = await allUnits(deps.db)
   const unitName = (id: string) => units.find((each) => each.id === id)?.name ?? ''
+  const directory = await unitDirectory(deps.db)
+  const scope = buildUnitScope(directory, orNotFound(directory.get(unit.id)))
   const read = {
     unit,
     units,
+    cards: await loadUnitCards(scope, buildListRequest(deps, caller, {query: {}, lang, purpose: 'page'})),
     panels: [
       ...(await loadRecordPanels(deps, caller, {subject: 'Unit', id: unit.id}, lang)),
       ...(await buildActingAppointmentsPanel(deps, caller, {unitId: unit.id}, unitName, lang)),

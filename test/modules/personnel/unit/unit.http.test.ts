@@ -91,7 +91,10 @@ test('a unit’s page shows its details, staff, subunits and history', async (t)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const page = (await head.getJson(`/personnel/units/${named(health).id}`)).json()
   t.is(page.title, health)
-  t.like(page.people, {count: 2, own: 1})
+  t.like(page.cards, [
+    {id: 'staff', figure: '2'},
+    {id: 'vacancies', figure: '–'},
+  ])
   t.is(page.parts.rows.length, 4)
   t.is(page.states.length, 1)
   t.is(page.history[0].what, 'ตั้งหน่วยงาน')

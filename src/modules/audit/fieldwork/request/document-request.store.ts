@@ -65,6 +65,20 @@ export async function visibleDocumentRequest(
   return row && withAgencyName(row)
 }
 
+/** Lists the requests that the user may read, earliest due date first: all, or only those still to be delivered. */
+export const listVisibleDocumentRequests = (db: Reader, ability: Ability, isAll: boolean) =>
+  withEngagements(db)
+    .where(visible(ability, 'read', 'DocumentRequest', 'documentRequest'))
+    .$if(!isAll, (query) =>
+      query
+        .where('documentRequest.deliveredOn', 'is', null)
+        .where('documentRequest.withdrawnReason', 'is', null)
+        .where('engagement.state', 'not in', ['closed', 'cancelled']),
+    )
+    .orderBy('documentRequest.dueOn')
+    .orderBy('documentRequest.id')
+    .execute()
+
 const undeliveredQuery = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; limit: number}) =>
   withEngagements(db)
     .where(rows)

@@ -5,6 +5,8 @@ import type {DocumentRequestTable} from '../engagement/tables.ts'
 
 export const documentRequestsPath = (engagementId: string): string => `${engagementPath(engagementId)}/requests`
 
+export const allDocumentRequestsPath = '/audit/requests'
+
 export const documentRequestSubject = 'DocumentRequest'
 
 /** Splits text into trimmed, non-blank lines. Each line becomes one document request. */

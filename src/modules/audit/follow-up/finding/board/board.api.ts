@@ -143,7 +143,7 @@ async function openFindings(request: ApiRequest<typeof query>) {
   const reader = await requireFindingsReader(request)
   const {today, units, permitted} = reader
   const filter = readBoardFilter({...('changedSince' in request.query && {state: 'all'}), ...request.query})
-  const declared = await buildFindingsListSource(db, request, units, filter)
+  const declared = await buildFindingsListSource(request, units, filter)
   const source = {...declared, columns: declared.columns.map(withStateKeysInWords)}
   const readRows = (ids?: string[]) => listBoardFindingsAmong(db, {permitted, ids}, filter, today)
   const present = async (rows: readonly FindingsBoardRow[]) => ({items: await presentItems(request, reader, rows)})

@@ -10,6 +10,7 @@ import {awaitsCorrectiveAction} from '../follow-up/follow-up.ts'
 import {buildExternalReplyBadge, externalReplyDueOn} from '../others/others.ts'
 import {type FindingRepeat, repeatKinds} from '../repeat.store.ts'
 import {severityColumn} from '../severity.ts'
+import type {FindingStep} from '../step/step.ts'
 import {describeTortCaseStatus, type FindingReplyAndTortLookup, getAssessedTortDebt} from './board.obligations.ts'
 import {describeFindingAge, describeFindingDeadline, progressColumn} from './board.page.ts'
 import type {ExportedFinding, FindingsBoardRow} from './board.store.ts'
@@ -20,7 +21,7 @@ import type {ExportedFinding, FindingsBoardRow} from './board.store.ts'
  */
 export type ListedFinding = FindingsBoardRow &
   Partial<ExportedFinding> &
-  Partial<ReturnType<FindingReplyAndTortLookup> & FindingRepeat>
+  Partial<ReturnType<FindingReplyAndTortLookup> & FindingRepeat> & {response?: FindingStep | undefined}
 
 export const longColumns = ['respondedOn', 'lastFollowedUpOn', 'receivedOn', 'conditionFound', 'recommendation']
 
@@ -142,5 +143,6 @@ export async function buildFindingColumns(
     },
     {...named('repeat'), value: (row) => row.repeat ?? null, ...translatedCodes(repeatKinds, 'followUp.repeat', t)},
     text('repeatOf', (row) => row.repeatOf ?? notApplicable),
+    {...day('responseDueOn', ({response}) => (response ? response.dueOn : notApplicable)), sortOnly: true},
   ]
 }

@@ -161,7 +161,7 @@ export const findingList = defineList<ListedFinding>({
     // The import of findings reads the workbook of rows, which must therefore end with its last row.
     const needsNotes = (filter.state === 'all' || filter.state === 'closed') && (purpose !== 'export' || query.countBy)
     const withTexts = purpose === 'export' || Object.keys(query).some((name) => /^(columns|show\.)/.test(name))
-    const source = await buildFindingsListSource(deps.db, request, units, filter, withTexts)
+    const source = await buildFindingsListSource(request, units, filter, withTexts)
     const isWhole = boardQueryParams(filter, 'order').length === 0
     return {
       ...source,

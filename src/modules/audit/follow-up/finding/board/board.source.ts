@@ -1,9 +1,10 @@
 // Reads the rows of the list of findings, for the page, the workbook and the API.
-import type {Reader} from '#core'
+import type {Deps} from '#core'
 import {type ListQuery, type ListSource, readPages} from '#services/lists'
 import type {PageViewerContext} from '#web'
 import {loadFindingRepeats} from '../repeat.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
+import {listFindingSteps} from '../step/step.ts'
 import {
   buildFindingColumns,
   type ListedFinding,
@@ -17,13 +18,13 @@ import {type BoardFilter, buildBoardCursor, formatBoardCursor, parseBoardCursor}
 
 /** @param withTexts whether the rows have their long texts even if no column that orders or groups them needs those */
 export async function buildFindingsListSource(
-  db: Reader,
-  reader: PageViewerContext,
+  reader: PageViewerContext & {deps: Deps},
   units: readonly string[],
   filter: BoardFilter,
   withTexts = false,
 ) {
-  const {ability, today} = reader
+  const {deps, ability, today} = reader
+  const {db} = deps
   const severities = await loadSeverityLevels(db, today)
 
   const pagesOf = (isLong: boolean) => async (position: ListQuery, limit: number) => {
@@ -49,16 +50,24 @@ export async function buildFindingsListSource(
     return rows.map((row) => ({...row, ...repeats.get(row.id)}))
   }
 
+  async function withResponses(rows: ListedFinding[], columnNames: string[]): Promise<ListedFinding[]> {
+    if (!columnNames.includes('responseDueOn')) return rows
+    const steps = (await listFindingSteps(deps)).filter(({kind}) => kind === 'response')
+    const byFinding = new Map(steps.map((step) => [step.finding.id, step]))
+    return rows.map((row) => ({...row, response: byFinding.get(row.id)}))
+  }
+
   return {
     columns: await buildFindingColumns(db, reader, severities),
     readPage: pagesOf(withTexts),
-    withDetails: async (rows, columnNames) => withRepeats(await withObligations(rows), columnNames),
+    withDetails: async (rows, columnNames) =>
+      withResponses(await withRepeats(await withObligations(rows), columnNames), columnNames),
     async readAll(columnNames: string[]) {
       const needs = (columns: string[]) => columnNames.some((name) => columns.includes(name))
       const rows: ListedFinding[] = []
       for await (const batch of readPages(pagesOf(withTexts || needs(longColumns))))
         rows.push(...(needs(obligationColumns) ? await withObligations(batch) : batch))
-      return withRepeats(rows, columnNames)
+      return withResponses(await withRepeats(rows, columnNames), columnNames)
     },
   } satisfies ListSource<ListedFinding>
 }
