@@ -3,7 +3,7 @@
 /** A value of null has no bar, and its text says why. */
 export type ChartFigure = {value: number | null; text: string}
 
-export type ChartCategory = {
+type ChartCategory = {
   label: string
   /** One figure for each series. */
   figures: ChartFigure[]
@@ -35,7 +35,7 @@ export const getSeriesShade = ({hasLegend}: SeriesChart, index: number): ChartSh
 export type ChartMark = {from: number; to: number; shade: ChartShade; text: string}
 
 /** One bar, or one stack. `text` belongs at `end`, which is never on the negative side of the axis. */
-export type PlacedBar = {series: string; marks: ChartMark[]; end: number; text: string}
+type PlacedBar = {series: string; marks: ChartMark[]; end: number; text: string}
 
 /** Places the bars on an axis that always includes zero. */
 export function placeChartBars(chart: SeriesChart) {

@@ -10,7 +10,6 @@ export {
   type ChartSlide,
   chartShades,
   getSeriesShade,
-  type PlacedBar,
   placeChartBars,
   type SeriesChart,
 } from './chart.ts'
