@@ -83,7 +83,7 @@ export const outingList = defineList<ListedOuting>({
     return {
       ...(year !== null && {title: t('outing.year', {year})}),
       columns: buildColumns(request),
-      implied: isDated ? {year: 'all'} : {},
+      ...(isDated && {implied: {year: 'all'}}),
       readAll: () => all.map((outing) => ({...outing, matters: byOuting.get(outing.id)?.length ?? 0})),
       href: ({id}) => outingPath(id),
       uncounted: {column: 'state', label: t('outing.uncounted'), test: ({state}) => state === 'cancelled'},

@@ -94,7 +94,7 @@ export const giftList = defineList<GiftTable>({
     return {
       columns: buildColumns(await unitDirectory(db), request),
       shown: ['name', 'reporter', 'giver', 'receivedOn', 'amount', 'state'],
-      implied: isDated ? {year: 'all'} : {},
+      ...(isDated && {implied: {year: 'all'}}),
       readAll: () => listVisibleGifts(db, ability, {year, withOpen: chosen === undefined}),
       href: ({id}) => giftPath(id),
       filters: () => [

@@ -34,7 +34,7 @@ export function getBreachProgress(row: BreachTable, {clock}: Deps): keyof typeof
   return row.notifiedAt ? 'dataBreach.done' : 'dataBreach.noNotice'
 }
 
-export function breachBadge(row: BreachTable, deps: Deps, t: Translate) {
+function breachBadge(row: BreachTable, deps: Deps, t: Translate) {
   const progress = getBreachProgress(row, deps)
   return {tone: breachProgressTones[progress], label: t(progress)}
 }

@@ -18,12 +18,7 @@ export type LegalHoldScope = (typeof legalHoldScopes)[number]
  * Lists the record types on which the user may place a legal hold of this scope. A hold on a single record also
  * requires permission to read that type.
  */
-export async function listRecordTypesForLegalHold(
-  deps: Deps,
-  ability: Ability,
-  unitId: string | null,
-  scope: LegalHoldScope,
-) {
+async function listRecordTypesForLegalHold(deps: Deps, ability: Ability, unitId: string | null, scope: LegalHoldScope) {
   const may = (kind: string) => can(ability, 'place', legalHoldSubject, {unitId, kind})
   if (scope !== 'record')
     return [...listDisposableRecordTypes(deps), ...Object.keys(temporaryDataRetentionSettingKeys)].filter(may)
@@ -33,7 +28,7 @@ export async function listRecordTypesForLegalHold(
   return found
 }
 
-export const canPlaceHoldOnPerson = (ability: Ability, unitId: string | null): boolean =>
+const canPlaceHoldOnPerson = (ability: Ability, unitId: string | null): boolean =>
   can(ability, 'place', legalHoldSubject, {unitId, kind: null})
 
 const normaliseReference = (typed: string) => arabicDigits(typed).replaceAll(' ', '')

@@ -27,7 +27,8 @@ test('a mobile service day can be planned, postponed, cancelled and rescheduled,
   t.is(await status('postponement', {onDay: '1/10/2570', why: 'น้ำลดแล้ว', version: '3'}), 303)
   t.regex((await governor.get(outing)).text, /กำหนดเดิม<\/dt><dd>15 มกราคม/)
   t.like((await governor.getJson(`${mobile}?year=2571`)).json().items, {length: 1, 0: {state: 'เลื่อนวันแล้ว'}})
-  t.like((await governor.getJson(`${mobile}?year=all`)).json(), {total: 1})
+  for (const query of ['year=all', 'in.onDay=nextFiscalYear'])
+    t.is((await governor.getJson(`${mobile}?${query}`)).json().total, 1, query)
   t.deepEqual([(await governor.get(`${outing}/edit`)).status, (await contact.get(outing)).status], [403, 404])
 })
 
