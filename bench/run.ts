@@ -15,7 +15,7 @@ const measures = [
   'digests',
   'officials-list',
   'staff-lists',
-  'arranged-lists',
+  'reports',
   'api',
   'dockets',
   'matters',

@@ -78,19 +78,11 @@ export {
 export {findUntrustedProxy} from './http/forwarding.ts'
 export {healthMiddleware} from './http/health.ts'
 export {createServerIdleWaiter, inFlightRequestCounterMiddleware} from './http/pages-first.ts'
-export {parseQueryParams} from './http/query.ts'
+export {isHtmxRequest, parseQueryParams} from './http/query.ts'
 export {getRequestedLanguage, requestLogMiddleware, requestStateMiddleware, setLangCookie} from './http/request.ts'
 export {Router, type Routes} from './http/router.ts'
 export {localhostOnly, requireSameOrigin, securityHeaders} from './http/security.ts'
 export {temporaryUploadsMiddleware} from './http/temporary-uploads.ts'
-export {
-  type FiltersPageOptions,
-  filtersForm,
-  filtersPage,
-  isHtmxRequest,
-  type ListFilterField,
-} from './lists/filters-page.ts'
-export {type Column, type ListPageOptions, listPage, type NamedListItem} from './lists/list-page.ts'
 export {
   buildOpenWorkCard,
   buildUnfinishedWorkLinks,

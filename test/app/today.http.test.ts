@@ -5,7 +5,7 @@ import {roles} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {getRoleScopeKind} from '#services/accounts'
 import {audienceWithPermission, defineTaskSource, type Task} from '#services/tasks'
-import {listPage, type NavEntry, redirectAfterChange, show, translatorFor} from '#web'
+import {type NavEntry, redirectAfterChange, show} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {seedTestUnits} from '../support/modules/personnel/units.ts'
@@ -31,8 +31,7 @@ const moduleWith = (own: Partial<Module>, change = () => {}): Module => ({
     under: ['a'],
     read: async () => (router, deps) => {
       router.get('/a/:name', (ctx) => {
-        const place = {title: '-', crumbs: [], empty: {why: '-', todo: null, action: null}}
-        show(ctx, deps, 'list', listPage(place, label.key, [], [], translatorFor(ctx)))
+        show(ctx, deps, 'reports/index', {title: '-', crumbs: [], saved: [], areas: []})
       })
       router.post('/a/:name', (ctx) => {
         change()

@@ -1,16 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Locator, Page} from 'playwright-core'
-import {sortableListCases} from '../support/pages/arranged-lists.ts'
+import {mainLists} from '../support/pages/main-lists.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp()
 const viewport = {width: 1366, height: 768}
 
 test.serial('every main list shows five whole rows, or all its rows, on the first screen of a laptop', async (t) => {
-  const mainLists = sortableListCases.filter(({isMain}) => isMain)
-  for (const [account, lists] of Map.groupBy(mainLists, (list) => list.account)) {
+  for (const [account, paths] of Object.entries(mainLists)) {
     const page = await house().as(account, {viewport})
-    for (const {path} of lists) {
+    for (const path of paths) {
       await page.goto(path)
       const rows = page.locator('table.list:has(.sort-link) tbody tr')
       const box = await rows.nth(Math.min(5, await rows.count()) - 1).boundingBox()
@@ -85,10 +84,9 @@ test.serial(
   'on a phone, the button that reveals a list’s controls stays in place, and the search hint is not cut',
   async (t) => {
     const faults: string[] = []
-    const mainLists = sortableListCases.filter(({isMain}) => isMain)
-    for (const [account, lists] of Map.groupBy(mainLists, (list) => list.account)) {
+    for (const [account, paths] of Object.entries(mainLists)) {
       const page = await house().as(account, {viewport: {width: 375, height: 667}})
-      for (const {path} of lists) {
+      for (const path of paths) {
         await page.goto(path)
         const button = page.locator('.list-more > summary')
         if ((await button.count()) === 0) continue

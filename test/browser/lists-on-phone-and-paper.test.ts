@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {fileColumnNames} from '#modules/personnel/roster/columns.ts'
-import {sortableListCases} from '../support/pages/arranged-lists.ts'
+import {mainLists} from '../support/pages/main-lists.ts'
 import {findHorizontalOverflow} from './checks.ts'
 import {officeScreen, smallPhoneScreen} from './content-first.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -24,9 +24,9 @@ async function measurePrintOverflow(page: Page): Promise<number> {
 
 test.serial('every list has one button for its controls on a phone, and fits on a printed sheet', async (t) => {
   const problems: string[] = []
-  for (const [account, lists] of Map.groupBy(sortableListCases, (list) => list.account)) {
+  for (const [account, paths] of Object.entries(mainLists)) {
     const page = await house().as(account, smallPhoneScreen)
-    for (const {path} of lists) {
+    for (const path of paths) {
       await page.goto(path)
       const buttons = await page.locator('.list-tools > :not(.list-search):visible, .quick-filters:visible').count()
       if (buttons > 1) problems.push(`${path} has ${buttons} buttons`)
@@ -53,9 +53,9 @@ test.serial('the sort menu offers every column on a phone, and on a desk only th
   await page.goto('/personnel/officials')
   await page.locator('.list-more > summary').click()
   await page.locator('#list-count').click()
-  const sortLink = (name: string) => page.locator(`.arrange-group a[href$="sort=${name}"]`)
-  await page.locator('.has-heading').first().waitFor()
-  t.true(await sortLink('agency').isVisible())
+  const sortLink = page.locator('.arrange-group a[href$="sort=level"]')
+  await sortLink.waitFor()
   await page.setViewportSize(officeScreen.viewport)
-  t.deepEqual([await sortLink('agency').isVisible(), await sortLink('level').isVisible()], [false, true])
+  t.false(await sortLink.isVisible())
+  t.true(await page.locator('.arrange-group a[href$="sort=agency"]').isVisible())
 })

@@ -13,17 +13,17 @@ const accounts = ['hr-head', 'chief-auditor', 'secretary', 'centre-head', 'admin
 const downloadPattern = /\/(export\.(xlsx|csv)|print)$/
 /** The sheet that is signed for a month is a document of its own, and not a printout of the list. */
 const monthlySheet = '/recorded-later/print'
-const notFilters = /^(after|before|below|skip|page|sort|order|countBy|panel|layout|lang)$/
+const notFilters = /^(after|before|below|skip|page|sort|order|countBy|panel|measure|print|chart|report|lang)$/
 
 const decode = (html: string) => html.replaceAll('&#x3D;', '=').replaceAll('&amp;', '&')
 const listLinks = (html: string) => [...decode(html).matchAll(/href="([^"#]*)/g)].map(([, href = '']) => href)
 
 /** Finds one value for each filter of a list. */
-async function findFilters(client: Client, path: string, html: string, hasFilterPage: boolean) {
+async function findFilters(client: Client, path: string, html: string) {
   const filters = new Map<string, string>()
-  const pages = [html, hasFilterPage ? (await client.get(`${path}/filters`)).text : '']
+  const pages = [html]
   if (html.includes('panel')) {
-    pages.push((await client.get(`${path}?panel=dates`)).text)
+    pages.push((await client.get(`${path}?panel=filters`)).text)
     const counted = listLinks((await client.get(`${path}?panel=count`)).text).find((href) => href.includes('countBy='))
     if (counted) pages.push((await client.get(counted)).text)
   }
@@ -41,7 +41,7 @@ async function findFilters(client: Client, path: string, html: string, hasFilter
 async function countRows(client: Client, address: string): Promise<number | null> {
   const answer = await client.getJson(address)
   const page = answer.status === 200 ? answer.json() : null
-  if (!Array.isArray(page?.items) || page.counts) return null
+  if (!Array.isArray(page?.items) || page.summary) return null
   return typeof page.total === 'number' ? page.total : page.items.length
 }
 
@@ -76,7 +76,7 @@ onceOf(test)('a filter that changes the rows of a list changes its printout and 
       const html = (await client.get(path)).text
       const unfiltered = new Map<string, string>()
       for (const [target, href] of findDownloads(html)) unfiltered.set(target, await read(href))
-      for (const filter of await findFilters(client, path, html, paths.includes(`${path}/filters`))) {
+      for (const filter of await findFilters(client, path, html)) {
         const address = `${path}?${new URLSearchParams([filter])}`
         const count = await countRows(client, address)
         if (count === null || count === all) continue

@@ -13,7 +13,8 @@ const invalidValue = '31/9/2570'
 const downloadPattern = /\/([\w-]+\.(xlsx|csv)|print)$/
 
 /** Parameters that select no records: paging, order, layout, and text that is searched for. */
-const notFilters = /^(after|before|below|skip|page|sort|panel|layout|lang|as|digits|copy|q|is\..*)$/
+const notFilters =
+  /^(after|before|below|skip|page|sort|panel|layout|lang|as|digits|copy|q|print|report|columns|(is|date|quantity|show)\..*)$/
 
 /** The combinations of a page and a parameter that are left out, with the reason. */
 const exceptions: [RegExp, string][] = [
@@ -36,10 +37,9 @@ function listParameters(path: string, html: string): string[] {
   return [...links, ...fields]
 }
 
-async function findParameters(client: Client, path: string, html: string, hasFilterPage: boolean) {
+async function findParameters(client: Client, path: string, html: string) {
   const pages = [html]
-  if (hasFilterPage) pages.push((await client.get(`${path}/filters`)).text)
-  if (html.includes('panel')) pages.push((await client.get(`${path}?panel=dates`)).text)
+  if (html.includes('panel')) pages.push((await client.get(`${path}?panel=filters`)).text)
   const names = pages.flatMap((page) => listParameters(path, page))
   // Paging by offset uses `from`, and so do the lists that take a range.
   const isOffset = (name: string) => name === 'from' && !names.includes('to')
@@ -60,11 +60,11 @@ onceOf(test)(
     const paths = listPaths('GET').filter((path) => !path.includes(':'))
     const faults: string[] = []
     const refusedDownloads = new Set<string>()
-    for (const path of paths.filter((each) => !downloadPattern.test(each) && !/\/(filters|export|new)$/.test(each)))
+    for (const path of paths.filter((each) => !downloadPattern.test(each) && !/\/(export|new)$/.test(each)))
       for (const client of clients) {
         const page = await client.get(path)
         if (page.status !== 200) continue
-        const names = await findParameters(client, path, page.text, paths.includes(`${path}/filters`))
+        const names = await findParameters(client, path, page.text)
         const downloads = paths.filter((each) => each !== path && each.replace(downloadPattern, '') === path)
         const usual = names.length > 0 && (await client.getJson(path)).json()
         for (const name of names.filter((each) => !isException(path, each))) {

@@ -62,7 +62,7 @@ async function readContent<Row>(view: ListView<Row>) {
   return {...read, rows, summary}
 }
 
-/** The menu that groups the rows. On a phone, where the headings are not shown, it also sorts them. */
+/** The menu that groups the rows. It also sorts them by the columns without a heading, which on a phone are all. */
 function buildArrangeMenu<Row>(view: ListView<Row>, isOpen: boolean) {
   const {list, source, arrangement, linkTo, request} = view
   if (!source.readAll) return null
@@ -86,7 +86,12 @@ function buildArrangeMenu<Row>(view: ListView<Row>, isOpen: boolean) {
     panel: isOpen
       ? {
           groups: list.isGrouped ? listGroups() : [],
-          sorts: isTable ? [] : view.shown.map((it) => buildSortLink(view, it)),
+          sorts: isTable
+            ? []
+            : source.columns.map((it) => ({
+                ...buildSortLink(view, it),
+                hasHeading: view.shown.includes(it) && !it.under,
+              })),
         }
       : null,
   }

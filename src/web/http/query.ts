@@ -6,3 +6,5 @@ export function parseQueryParams({querystring}: Pick<Context, 'querystring'>): R
   for (const [name, value] of new URLSearchParams(querystring)) fields[name] ??= value
   return fields
 }
+
+export const isHtmxRequest = (ctx: Pick<Context, 'get'>): boolean => ctx.get('HX-Request') !== ''

@@ -1,89 +1,61 @@
-// The questions that every sortable list of the example province answers.
+// The questions that every list of the example province answers.
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
+import {loadDemoCallerByUsername} from '#example/acting.ts'
 import {procedureLibraryPath} from '#modules/audit/fieldwork/programme/procedure-template.ts'
 import {rankedPositionLevels, salaryCeiling} from '#modules/personnel/position/position-level.ts'
+import {buildListRequest} from '#services/lists'
 import {withQuery} from '#web'
 import {type Client, serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {downloadWorkbookAsCsv} from '../../support/modules/integrity/traces.ts'
-import {sortableListCases} from '../../support/pages/arranged-lists.ts'
-import {countRecords, readAllRows} from '../../support/pages/list-rows.ts'
+import {createListOpener, modulesWithLists} from '../../support/pages/every-list.ts'
+import {readAllRows} from '../../support/pages/list-rows.ts'
 import {signedInClient} from '../../support/people.ts'
 
 type Link = {label: string; href: string}
-type Line = {label: string; cells: {count: number; href: string | null}[]}
 type Field = {name: string; blank: string | null; options: {value: string}[]}
 
 const readPage = async (client: Client, href: string) => (await client.getJson(href)).json()
 
 async function* openEveryList(t: ExecutionContext) {
   const deps = await createSeededTestDeps(t, exampleProvince)
-  const nobody = await serve(t, deps)
-  for (const [account, lists] of Map.groupBy(sortableListCases, (list) => list.account)) {
-    const client = await signedInClient(deps, nobody, account)
-    for (const {path} of lists) {
-      const page = await readPage(client, path)
-      const countable = page.arrangement.menus[1].items.map(({href}: Link) => href.split('countBy=')[1]) as string[]
-      yield {client, path, page, countable}
+  const open = createListOpener(deps, await serve(t, deps))
+  for (const module of modulesWithLists)
+    for (const list of (await module.lists?.()) ?? []) {
+      const opened = list.area && (await open(list))
+      if (opened && opened.hasRows) yield {...opened, deps}
     }
-  }
 }
 
-test('every list counted by two columns gives a table whose counts and totals link to their rows', async (t) => {
-  for await (const {client, path, page, countable} of openEveryList(t)) {
-    if (countable.length < 2 || page.items.length === 0) continue
-    const href = withQuery(path, {countBy: countable.slice(-2).join()})
-    t.regex((await client.get(href)).text, /list-cross/, href)
-    const {cross} = (await readPage(client, href)).counts
-    const grandTotal = (await readPage(client, withQuery(path, {countBy: countable.slice(-1).join()}))).counts.total
-    const {lines, total, columns} = cross.tables[0] as {lines: Line[]; total: Line; columns: string[]}
-    t.is(total.cells.at(-1)?.count, grandTotal.count, href)
-    for (const cell of [...(lines[0]?.cells ?? []), ...total.cells.slice(0, 2)])
-      t.is(cell.href ? countRecords(href, await readAllRows(client, cell.href)) : 0, cell.count, `${cell.href}`)
-    t.true(
-      lines.every(({cells}) => cells.length === columns.length),
-      href,
-    )
-    if (!cross.export) continue
-    const {text} = await downloadWorkbookAsCsv(client, cross.export)
-    t.true(text.includes(`\nรวม,${total.cells.map(({count}) => count)}`), href)
-  }
-})
+async function readFilterFields(client: Client, path: string): Promise<Field[]> {
+  const {filters} = await readPage(client, path)
+  return filters ? (await readPage(client, filters.href)).filters.form.groups.flat() : []
+}
 
 test('every date column of every list takes a range', async (t) => {
-  for await (const {client, path, page} of openEveryList(t)) {
-    const {datesPanel} = page.arrangement
-    if (!datesPanel || page.items.length === 0) continue
-    t.regex((await client.get(datesPanel.href)).text, /id="list-dates" open/, path)
-    const {fields} = (await readPage(client, datesPanel.href)).arrangement.datesPanel.form
-    const count = async (query: Record<string, string>) => (await readPage(client, withQuery(path, query))).total
-    for (const {name: from} of (fields as Field[]).filter(({name}) => name.startsWith('from.'))) {
-      const to = from.replace('from.', 'to.')
-      const parts = (await count({[to]: '30/9/2569'})) + (await count({[from]: '2026-10-01'}))
-      t.is(parts, await count({[from]: '1900-01-01'}), `${path} ${from}`)
+  for await (const {client, path} of openEveryList(t)) {
+    const dates = (await readFilterFields(client, path)).find(({name}) => name === 'date.column')
+    for (const {value: column} of dates?.options ?? []) {
+      const count = async (range: Record<string, string>) =>
+        (await readPage(client, withQuery(path, {'date.column': column, 'date.period': 'dates', ...range}))).total
+      const parts = (await count({'date.to': '30/9/2569'})) + (await count({'date.from': '2026-10-01'}))
+      t.is(parts, await count({'date.from': '1900-01-01'}), `${path} ${column}`)
     }
   }
 })
-
-/** Returns the addresses of a list's statuses, from the status field of its filters or else from its tabs. */
-async function listStatusAddresses(client: Client, path: string): Promise<string[]> {
-  const [address = ''] = path.split('?')
-  const {filters, tabs} = await readPage(client, address)
-  const fields: Field[] = filters?.href ? (await readPage(client, filters.href)).form.list : (filters?.fields ?? [])
-  const field = fields.find(({name}) => ['state', 'status', 'outcome'].includes(name))
-  if (field) return [address, ...field.options.map(({value}) => withQuery(address, {[field.name]: value}))]
-  return ((tabs ?? []) as Link[])
-    .map(({href}) => href)
-    .filter((href) => /[?&](state|tab)=/.test(href) || href === address)
-}
 
 test('every status filter has a choice that lists the rows of all its other choices', async (t) => {
   for await (const {client, path} of openEveryList(t)) {
+    const field = (await readFilterFields(client, path)).find(({name}) => name === 'state' || name === 'status')
+    if (!field) continue
     const choices: Set<string>[] = []
-    for (const href of await listStatusAddresses(client, path)) choices.push(new Set(await readAllRows(client, href)))
-    const hasAll = choices.some((all) => choices.every((choice) => choice.isSubsetOf(all)))
-    t.true(choices.length === 0 || hasAll, path)
+    for (const value of ['', ...field.options.map((option) => option.value)])
+      choices.push(new Set(await readAllRows(client, withQuery(path, {[field.name]: value}))))
+    t.true(
+      choices.some((all) => choices.every((choice) => choice.isSubsetOf(all))),
+      path,
+    )
   }
 })
 
@@ -141,7 +113,7 @@ test('ranked values are listed by rank', async (t) => {
     const client = await signedInClient(deps, nobody, account)
     for (const [href, order] of Object.entries(orders)) {
       const page = await readPage(client, href)
-      const shown: string[] = (page.summary ?? page.counts).lines.map(({label}: Link) => label)
+      const shown: string[] = page.summary.lines.map(({label}: Link) => label)
       const ranked = shown.filter((label) => order.includes(label))
       t.true(ranked.length > 1, `${href}: ${shown}`)
       t.deepEqual(
@@ -154,13 +126,16 @@ test('ranked values are listed by rank', async (t) => {
 })
 
 test('every column of states, levels, severities or penalties in every list has an order', async (t) => {
-  for await (const {path, page} of openEveryList(t))
-    for (const [name, {isRanked}] of Object.entries<{isRanked: boolean}>(page.arrangement.headings))
-      if (
-        /state|status|level|severity|outcome|grade|measure|penalty|risk|^next$/i.test(name) &&
-        !name.endsWith('Since')
-      )
-        t.true(isRanked, `${path} ${name}`)
+  for await (const {list, account, deps} of openEveryList(t)) {
+    const caller = await loadDemoCallerByUsername(deps, account)
+    const {columns} = await list.open(
+      buildListRequest(deps, caller, {query: {}, lang: 'th', purpose: 'page'}),
+      undefined,
+    )
+    for (const {name, kind, sortOnly, order} of columns)
+      if (!kind && !sortOnly && /state|status|level|severity|outcome|grade|penalty|^next$/i.test(name))
+        t.truthy(order, `${list.path} ${name}`)
+  }
 })
 
 test('position levels of all types are ranked in the order of their salary ceilings', (t) => {
@@ -172,11 +147,22 @@ test('position levels of all types are ranked in the order of their salary ceili
   t.is(new Set(rankedPositionLevels.map(String)).size, 13)
 })
 
-test('every list says in print when it has only some of its rows, and leaves its menus to be fetched', async (t) => {
-  for await (const {client, path, page} of openEveryList(t)) {
-    const {text} = await client.get(path)
-    t.is(text.includes('class="printed-rows"'), Boolean(page.next ?? page.pager?.next), path)
-    t.false(text.includes('arrange-group'), path)
-    if (page.items.length > 0) t.regex((await client.get(page.arrangement.countPanel.href)).text, /arrange-group/, path)
-  }
+test('a list says in print when it has only some of its rows, and its printout has them all', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const client = await signedInClient(deps, await serve(t, deps), 'hr-head')
+  t.regex((await client.get('/personnel/officials')).text, /ฉบับพิมพ์นี้มี 50 จาก \d{3} รายการ/)
+  const {print} = await readPage(client, '/personnel/officials')
+  t.notRegex((await client.get(print)).text, /class="printed-rows"/)
+})
+
+test('an export that follows from a list’s columns is in the reader’s language, and the reader finds it in the trail', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const client = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
+  const {items, export: link} = (await client.getJson('/audit/engagements?lang=en')).json()
+  const [headings = '', ...lines] = (await downloadWorkbookAsCsv(client, link.href)).text.split('\n')
+  t.notRegex(headings, /[ก-๙]/)
+  t.is(lines.length, items.length)
+  for (const {number, kind, state} of items)
+    t.true(lines.some((line) => [number, kind, state].every((cell) => line.includes(cell))))
+  t.is((await client.getJson('/trail?type=audit.engagements.exported')).json().items.length, 1)
 })

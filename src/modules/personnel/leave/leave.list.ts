@@ -1,6 +1,6 @@
 // The list of single leaves, which says who was or will be away. It never holds the reason for a leave.
 
-import {type Ability, can, type Reader, type Translate} from '#core'
+import {type Ability, can, canSome, type Reader, type Translate} from '#core'
 import {defineList, type ListColumn, type ListQuery, notApplicable, translatedCodes} from '#services/lists'
 import {addDays, type Day, fiscalYearOf, readThaiDate} from '#thai'
 import {buildTranslatedOptions, toFiscalYearOptions} from '#web'
@@ -91,7 +91,8 @@ export const leaveList = defineList<Row>({
   title: 'leave.list.title',
   allows: canSeeOthersLeave,
   isGrouped: true,
-  exports: true,
+  // The forms say who was ill when, so only those who may take the register away get them as a file.
+  exports: {allows: (ability) => canSome(ability, 'export', 'Official')},
   area: 'people',
   reports: [
     {

@@ -2,7 +2,6 @@
 
 import {cached, type NewEvent, type Reader} from '#core'
 import {compareThaiText, type Day} from '#thai'
-import type {ListFilterField} from '#web'
 import {allUnits, listChangedUnitStates, listUnitsOnDate} from './unit.store.ts'
 import {isSubunitWithinOffice, type Unit, unitKinds} from './unit.ts'
 
@@ -101,7 +100,7 @@ export function buildUnitDirectory(units: readonly Unit[]): UnitDirectory {
 }
 
 /** Builds a list's filter by unit. Selecting a unit includes its subunits. */
-export const unitFilter = (directory: UnitDirectory): ListFilterField => ({
+export const unitFilter = (directory: UnitDirectory) => ({
   name: 'unit',
   label: 'personnel.official.unit',
   options: [...directory.values()].filter((each) => each.closedOn === null).map(({id, label}) => ({value: id, label})),
