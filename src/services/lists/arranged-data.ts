@@ -46,7 +46,8 @@ export async function arrangeListRows<Row>(
       label: last ? formatKeyLabel(last, keys.at(-1) ?? null, context.t) : context.t('list.total'),
       count,
       totals: byColumn((index) => {
-        const [value = null, measure] = [figures[index]?.value, measures[index]]
+        const value = figures[index]?.value ?? null
+        const measure = measures[index]
         return value === null || !measure ? null : toPlainNumber(measure.column, value)
       }),
       missing: byColumn((index) => figures[index]?.missing ?? 0),

@@ -90,13 +90,15 @@ function readRangeEnd<Row>({kind}: ListColumn<Row>, typed: string): {value: stri
 function parseRange<Row>(query: ListQuery, column: ListColumn<Row>, today: Day, problems: Problem[]): Range<Row>[] {
   const period = query[`in.${column.name}`]
   if (period && isPeriod(period)) return [{column, period, ...resolvePeriod(period, today)}]
-  const [from = null, to = null] = ['from', 'to'].map((end) => {
+  function readEnd(end: 'from' | 'to') {
     const field = `${end}.${column.name}`
     const read = query[field]?.trim() ? readRangeEnd(column, query[field]) : {value: null}
     if ('value' in read) return read.value
     problems.push({field, message: read.problem})
     return null
-  })
+  }
+  const from = readEnd('from')
+  const to = readEnd('to')
   if (from !== null && to !== null && to < from) {
     const key = column.kind === 'day' ? 'list.endsBeforeStart' : 'list.endsBelowStart'
     problems.push({field: `to.${column.name}`, message: {key}})

@@ -82,7 +82,8 @@ function buildBandDimension<Row>(column: ListColumn<Row>, bands: readonly number
   function keyLabel(key: string): string {
     if (key === 'below') return t('list.band.below', {number: bands[0] ?? 0})
     const index = bands.indexOf(Number(key))
-    const [first, next] = [bands[index], bands[index + 1]]
+    const first = bands[index]
+    const next = bands[index + 1]
     if (first === undefined) return key
     if (next === undefined) return t('list.band.from', {number: first})
     return next - 1 === first ? formatWithCommas(first) : `${formatWithCommas(first)}–${formatWithCommas(next - 1)}`

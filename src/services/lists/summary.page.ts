@@ -82,7 +82,8 @@ export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row
 
   /** Builds the cell of a measure, or of the count if there is no measure at this index. */
   function buildCell(label: string, totals: Totals, index: number, href: string | null) {
-    const [measure, figure] = [measures[index], totals.figures[index]]
+    const measure = measures[index]
+    const figure = totals.figures[index]
     if (!measure || !figure)
       return {label, href, value: totals.count, text: formatWithCommas(totals.count), lacks: null}
     const lacks = figure.missing > 0 && figure.value !== null ? t('list.lacks', {count: figure.missing}) : null

@@ -18,17 +18,23 @@ function calculateFigure<Row>(rows: readonly Row[], {column, isAverage}: Measure
   const {recordIdOf} = source
   const byRecord = new Map<string, number>()
   const lacking = new Set<string>()
-  let [sum, known, missing] = [0, 0, 0]
+  let sum = 0
+  let known = 0
+  let missing = 0
+  function add(value: number) {
+    sum += value
+    known += 1
+  }
   for (const row of rows) {
     const value = column.value(row)
     if (value === notApplicable) continue
     const id = recordIdOf?.(row)
     if (typeof value !== 'number') missing = id === undefined ? missing + 1 : lacking.add(id).size
-    else if (id === undefined) [sum, known] = [sum + value, known + 1]
+    else if (id === undefined) add(value)
     else if (column.summedOncePerRecord) byRecord.set(id, Math.max(value, byRecord.get(id) ?? value))
     else byRecord.set(id, value + (byRecord.get(id) ?? 0))
   }
-  for (const value of byRecord.values()) [sum, known] = [sum + value, known + 1]
+  for (const value of byRecord.values()) add(value)
   if (known === 0) return {value: isAverage || missing > 0 ? null : 0, missing}
   // Money is kept in whole satang. Other figures lose only the noise of binary fractions, unless they are averages.
   const scale = column.kind === 'money' ? 1 : isAverage ? 100 : 1e6
@@ -60,7 +66,9 @@ function listEmptyPeriods<Row>(
 ): string[] {
   if (!periodOf || selections.some(({dimension}) => dimension.column === column)) return []
   const range = ranges.find((each) => each.column === column && !(each.period && isOpenPeriod(each.period)))
-  let [first, last] = [range?.from, range?.to && (String(range.to) < today ? range.to : today)] as (Day | null)[]
+  let first = range?.from ? String(range.from) : null
+  let last = range?.to ? String(range.to) : null
+  if (last && last > today) last = today
   for (const row of rows) {
     const day = column.value(row)
     if (typeof day !== 'string' || day === '') continue

@@ -135,8 +135,8 @@ test('a record with several rows is counted once, and averaged as one', (t) => {
   t.deepEqual(table.cellAt(null), {count: 2, figures: [{value: 40, missing: 0}]})
 })
 
-test('a value that the user may not see has no effect on a list’s order, filters, counts or sums', (t) => {
-  fc.assert(
+test('a value that the user may not see has no effect on a list’s order, filters, counts or sums', async (t) => {
+  await fc.assert(
     fc.property(people, fc.boolean(), (rows, isDescending) => {
       const answers = [rows, rows.map((row) => (row.isOpen ? row : {...row, pay: 1200 - row.pay}))].map((each) => {
         const {down, cellAt} = tabulate(each, {countBy: 'unit', measure: 'sum:pay'})
@@ -151,9 +151,9 @@ test('a value that the user may not see has no effect on a list’s order, filte
   )
 })
 
-test('the address of each cell selects exactly the rows counted in it, and the cells cover the whole list', (t) => {
+test('the address of each cell selects exactly the rows counted in it, and the cells cover the whole list', async (t) => {
   const names = ['unit', 'level', 'retiresOn', 'retiresOn:month', 'retiresOn:quarter', 'age', 'age:band']
-  fc.assert(
+  await fc.assert(
     fc.property(people, fc.shuffledSubarray(names, {minLength: 2, maxLength: 2}), (rows, countBy) => {
       const {down, across, cellAt} = tabulate(rows, {countBy: countBy.join()})
       const reached = down.keys.flatMap((downKey) =>
@@ -198,7 +198,7 @@ test('a range includes both ends, takes baht for money, and leaves out what is n
   )
 })
 
-test('each period contains today, and the one before it ends on the day before it begins', (t) => {
+test('each period contains today, and the one before it ends on the day before it begins', async (t) => {
   const pairs: [Period, Period][] = [
     ['thisMonth', 'lastMonth'],
     ['thisQuarter', 'lastQuarter'],
@@ -206,7 +206,7 @@ test('each period contains today, and the one before it ends on the day before i
     ['thisYear', 'lastYear'],
   ]
   t.deepEqual(resolvePeriod('lastQuarter', '2026-10-01'), {from: '2026-07-01', to: '2026-09-30'})
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(3000), fc.constantFrom(...pairs), (days, [present, earlier]) => {
       const today = addDays('2024-01-01', days)
       const {from, to} = resolvePeriod(present, today)

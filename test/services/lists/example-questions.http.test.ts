@@ -23,8 +23,8 @@ async function* openEveryList(t: ExecutionContext) {
   const open = createListOpener(deps, await serve(t, deps))
   for (const module of modulesWithLists)
     for (const list of (await module.lists?.()) ?? []) {
-      const opened = list.area && (await open(list))
-      if (opened && opened.hasRows) yield {...opened, deps}
+      const opened = list.area ? await open(list) : null
+      if (opened?.hasRows) yield {...opened, deps}
     }
 }
 

@@ -21,7 +21,7 @@ export function buildLeaveRouteAccess(officials: TestAccountName[]): Record<stri
     'GET /personnel/leave/count': 'everybody',
     ...form('/personnel/leave/new', officials),
     'GET /personnel/leave/records': seesOthers,
-    'GET /personnel/leave/records/export.xlsx': seesOthers,
+    'GET /personnel/leave/records/export.xlsx': records,
     'GET /personnel/leave/officials': seesOthers,
     'GET /personnel/leave/officials/export.xlsx': seesOthers,
     'GET /personnel/leave/officials/:official': reads,

@@ -11,7 +11,8 @@ export const pictures: ScreenshotSpecsByName = {
     prepare: (page) => page.locator('[name=day]').fill('16/4/2570'),
     mark: '[name=day]',
   },
-  export: {as, path: '/personnel/officials', mark: 'details:has(a[href*="export.xlsx"])'},
+  report: {as, path: '/reports/ready/roster.reports.byLevel', mark: '#filters'},
+  export: {as, path: '/personnel/officials', mark: '.list-tools a[href*="export.xlsx"]'},
   wording: {
     as,
     path: createFirstRecordPathResolver('/documents/order/:id/wording', ({db}) =>
