@@ -132,7 +132,7 @@ const showEngagement = (row: FoundEngagement, ability: Ability, lang: Lang) => (
 const isInformedReader = (ability: Ability) =>
   sql<SqlBool>`(${visible(ability, 'read', 'AuditNotice', 'part')} and ${isAgencyInformedSql})`
 
-const engagements = createIndexedSource({
+const engagements = createIndexedSource<FoundEngagement & {agencyCount: number}>({
   kind: 'engagements',
   part: 7,
   erasable: true,

@@ -15,7 +15,7 @@ export function readCellData<Row>(column: ListColumn<Row>, row: Row): string | n
   return column.kind || !column.valueLabel ? value : column.valueLabel(String(value))
 }
 
-export function formatCellData<Row>(column: ListColumn<Row>, data: string | number, lang: Lang): string {
+function formatCellData<Row>(column: ListColumn<Row>, data: string | number, lang: Lang): string {
   if (typeof data === 'number') return column.format?.(data) ?? formatSum(column, data)
   return column.kind === 'day' && !column.text ? formatDay(data, lang, 'short') : data
 }

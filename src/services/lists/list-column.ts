@@ -12,7 +12,7 @@ export const notApplicable = Symbol('not applicable')
 export type ColumnValue = string | number | null | typeof hiddenValue
 
 /** A remark under a cell's value, such as the days that are left. It is shown and printed, but not exported. */
-export type CellRemark = string | {text: string; tone: string | null} | null | undefined | false
+type CellRemark = string | {text: string; tone: string | null} | null | undefined | false
 
 /** A coarser way to group a column's values, such as units by their ministry. */
 export type Grouping = {
@@ -99,7 +99,7 @@ export const instantValues = <Row>(instantOf: (row: Row) => string | null, lang:
 
 const unrecordedKey = '(none)'
 const hiddenKey = '(hidden)'
-export const notApplicableKey = '(n/a)'
+const notApplicableKey = '(n/a)'
 
 /** Returns the key of the group in which a row is counted. The key also selects the group's rows in an address. */
 export function getRowGroupKey<Row>(column: ListColumn<Row>, row: Row): string {

@@ -99,7 +99,7 @@ export const needsAllRows = <Row>({source, arrangement, searched}: ListView<Row>
   listArrangedColumns(arrangement).length > 0
 
 /** Returns the rule for the rows that totals leave out, unless the reader has asked for such rows. */
-export function findUncountedRule<Row>({source: {uncounted}, arrangement, query}: ListView<Row>) {
+function findUncountedRule<Row>({source: {uncounted}, arrangement, query}: ListView<Row>) {
   if (!uncounted || arrangement.uncounted === 'with') return null
   if (arrangement.uncounted === 'without') return uncounted
   const asksForState = [

@@ -23,7 +23,7 @@ import {summarise} from './summary.ts'
 const defaultPageSize = 50
 
 /** A printout says so if the list has more rows than this. The workbook has them all. */
-export const maxPrintedRows = 2000
+const maxPrintedRows = 2000
 
 type ReadRows<Row> = RowsPage<Row> & {arranged: ArrangedRows<Row> | null}
 

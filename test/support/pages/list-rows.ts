@@ -15,10 +15,6 @@ export async function readAllRows(client: Client, address: string): Promise<stri
   return rows
 }
 
-/** The leave table has a row for each office in which an official served, and counts each official once. */
-export const countRecords = (href: string, rows: string[]) =>
-  href.startsWith('/personnel/leave/officials') ? new Set(rows).size : rows.length
-
 /** A cell of a list's page. `lines` are its second lines and remarks. */
 export type ListCell = {
   name: string

@@ -57,7 +57,10 @@ test.serial('a staff list that a release saved has the same officials after the 
     t.true(rows.length > 0 && rows.length < everybody.length / 2, `${address} has ${rows.length} rows`)
     const pages = await readAllPages(program, `/personnel/officials?${former}`)
     t.deepEqual(rows.sort(), pages.flatMap(({items}) => pluckIds(items)).sort(), address)
-    t.like((await hr.getJson(address)).json(), {title: `list ${at}`, columns: [{name: 'name'}, {name: 'agency'}, {name: 'age'}]})
+    t.like((await hr.getJson(address)).json(), {
+      title: `list ${at}`,
+      columns: [{name: 'name'}, {name: 'agency'}, {name: 'age'}],
+    })
   }
   for (const view of saved) t.is((await hr.get(savedViewPath(view))).status, 200, view.query)
 })

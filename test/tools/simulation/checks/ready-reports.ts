@@ -24,7 +24,7 @@ export const readyReportsCheck = defineSimulationCheck({
       if (!post) throw new Error(`no post has the role of ${account}`)
       const own = office.db
         .selectFrom('account')
-        .select('username')
+        .select('accountName as username')
         .where('id', '=', office.model.holder(post).accountId)
       return {client: await office.client(post), ...(await own.executeTakeFirstOrThrow())}
     }

@@ -19,7 +19,7 @@ const keywords = 'เรียกคืน ส่งคืน ชดใช้ �
 export const recoveryList = defineList<Recovery>({
   path: recoveriesPath,
   title: 'recovery.many',
-  allows: (ability) => canSome(ability, 'inspect', 'Finding'),
+  allows: (ability) => canSome(ability, 'inspect', 'Finding') && canSome(ability, 'read', 'AuditUnit'),
   isGrouped: true,
   exports: true,
   area: 'audit',

@@ -77,7 +77,8 @@ const keywords = 'ไม่เคยตรวจ ความครอบคล�
 export const coverageList = defineList<OfficeCoverage>({
   path: coveragePath,
   title: 'auditCoverage.title',
-  allows: (ability) => canSome(ability, 'read', 'Auditable'),
+  // An assessor reads the universe, but not the engagements outside the sample.
+  allows: (ability) => canSome(ability, 'read', 'AuditUnit'),
   isGrouped: true,
   exports: true,
   area: 'audit',

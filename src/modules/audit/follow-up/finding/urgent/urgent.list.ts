@@ -12,7 +12,7 @@ const maxUrgentFindings = 200
 export const urgentFindingList = defineList<FindingRow>({
   path: urgentFindingsPath,
   title: 'finding.urgent.title',
-  allows: (ability) => canSome(ability, 'inspect', 'Finding'),
+  allows: (ability) => canSome(ability, 'inspect', 'Finding') && canSome(ability, 'read', 'AuditUnit'),
   isGrouped: false,
   exports: false,
   async open({deps, ability, today, lang, t}) {
