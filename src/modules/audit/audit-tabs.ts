@@ -8,7 +8,7 @@ const tabDefinitions = [
   {tab: 'overview', href: auditPath, needs: 'RiskAssessment'},
   {tab: 'plans', href: '/audit/plans', needs: 'AnnualAuditPlan'},
   {tab: 'universe', href: '/audit/universe', needs: 'Auditable'},
-  {tab: 'coverage', href: '/audit/coverage', needs: 'Auditable'},
+  {tab: 'coverage', href: '/audit/coverage', needs: 'AuditUnit'},
   {tab: 'risk', href: '/audit/risk', needs: 'RiskAssessment'},
   {tab: 'longTerm', href: '/audit/long-term-plans', needs: 'LongTermAuditPlan'},
   {tab: 'charter', href: '/audit/charter', needs: 'AuditCharter'},
