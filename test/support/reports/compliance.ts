@@ -55,17 +55,17 @@ const readOpenBreaches = async (deps: Deps, ability: Ability) =>
 export const expectedReports: ExpectedReports = {
   'compliance.reports.byRuleAndAgency': {
     account,
-    calculate: async (_db, _today, deps, ability) =>
+    calculate: async (_db, _today, deps, {ability}) =>
       tally(await readBreaches(deps, ability), ({ruleId, agency}) => [ruleId, agency]),
   },
   'compliance.reports.openByAgency': {
     account,
-    calculate: async (_db, _today, deps, ability) =>
+    calculate: async (_db, _today, deps, {ability}) =>
       tally(await readOpenBreaches(deps, ability), ({agency, severity}) => [agency, severity]),
   },
   'compliance.reports.openByAge': {
     account,
-    calculate: async (_db, today, deps, ability) =>
+    calculate: async (_db, today, deps, {ability}) =>
       tally(await readOpenBreaches(deps, ability), ({severity, isSeen, since, dueOn}) => [
         severity,
         isSeen
@@ -75,7 +75,7 @@ export const expectedReports: ExpectedReports = {
   },
   'compliance.reports.undecided': {
     account,
-    calculate: async (_db, _today, deps, ability) =>
+    calculate: async (_db, _today, deps, {ability}) =>
       tally(await readResults(deps, ability, 'undecided'), ({ruleId}) => [ruleId]),
   },
   'resultFollowUp.reports.endingSoon': {

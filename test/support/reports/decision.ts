@@ -6,7 +6,7 @@ const account = 'hr-head'
 export const expectedReports: ExpectedReports = {
   'decision.reports.waiting': {
     account,
-    async calculate(db, today, _deps, ability) {
+    async calculate(db, today, _deps, {ability}) {
       const steps = await db
         .selectFrom('decisionStep')
         .innerJoin('decision', 'decision.id', 'decisionStep.decisionId')

@@ -13,13 +13,15 @@ import {readAllRows} from '../pages/list-rows.ts'
  */
 export type Answer = Record<string, number | null> | string[]
 
+export type ReportReader = {ability: Ability; accountId: string}
+
 /**
  * The independent calculations, by the title of their report. `account` sees all the records that they cover. Where no
- * account does, a calculation takes that account's `ability`.
+ * account does, a calculation takes that account from `reader`.
  */
 export type ExpectedReports = Record<
   string,
-  {account: string; calculate(db: Deps['db'], today: Day, deps: Deps, ability: Ability): Promise<Answer>}
+  {account: string; calculate(db: Deps['db'], today: Day, deps: Deps, reader: ReportReader): Promise<Answer>}
 >
 
 /** Counts rows by their keys, or adds up `amountOf`. A null key is one that is not recorded. */

@@ -1,7 +1,6 @@
 import type {Deps} from '#core'
-import {findOpenAccountId} from '#services/accounts'
 import type {Day} from '#thai'
-import {type ExpectedReports, fiscalYear, tally} from './expected.ts'
+import {type ExpectedReports, fiscalYear, type ReportReader, tally} from './expected.ts'
 import {readOfficeIds} from './offices.ts'
 
 type Db = Deps['db']
@@ -9,12 +8,8 @@ type Db = Deps['db']
 const account = 'hr-head'
 
 /** Reads the dockets that the head of HR manages or is assigned to, without those from which that person is barred. */
-async function readOwnDockets(db: Db, today: Day) {
-  const head = await db
-    .selectFrom('account')
-    .selectAll()
-    .where('id', '=', (await findOpenAccountId(db, account)) ?? '')
-    .executeTakeFirstOrThrow()
+async function readOwnDockets(db: Db, today: Day, reader: ReportReader) {
+  const head = await db.selectFrom('account').selectAll().where('id', '=', reader.accountId).executeTakeFirstOrThrow()
   const duties = (await db.selectFrom('docketDuty').selectAll().where('accountId', '=', head.id).execute()).filter(
     ({endedOn, restedOn, untilOn}) => !endedOn && !restedOn && (untilOn ?? today) >= today,
   )
@@ -28,23 +23,23 @@ async function readOwnDockets(db: Db, today: Day) {
   )
 }
 
-const readComplaints = async (db: Db, today: Day) =>
-  (await readOwnDockets(db, today)).filter(
+const readComplaints = async (db: Db, today: Day, reader: ReportReader) =>
+  (await readOwnDockets(db, today, reader)).filter(
     ({kind, state, joinedToId}) => kind === 'complaint' && state !== 'withdrawn' && joinedToId === null,
   )
 
 export const expectedReports: ExpectedReports = {
   'dockets.reports.byCategory': {
     account,
-    calculate: async (db, today) =>
-      tally(await readComplaints(db, today), (it) => [it.category, fiscalYear(it.receivedOn)]),
+    calculate: async (db, today, _deps, reader) =>
+      tally(await readComplaints(db, today, reader), (it) => [it.category, fiscalYear(it.receivedOn)]),
   },
   'dockets.reports.byAgency': {
     account,
-    async calculate(db, today) {
+    async calculate(db, today, _deps, reader) {
       const officeOf = await readOfficeIds(db)
       const accused = await db.selectFrom('accused').selectAll().where('removedReason', 'is', null).execute()
-      return tally(await readComplaints(db, today), ({id, receivedOn}) => {
+      return tally(await readComplaints(db, today, reader), ({id, receivedOn}) => {
         const offices = new Set(accused.flatMap((who) => (who.docketId === id && officeOf(who.agencyId)) || []))
         return [offices.size > 1 ? 'several' : ([...offices][0] ?? null), fiscalYear(receivedOn)]
       })
@@ -52,8 +47,8 @@ export const expectedReports: ExpectedReports = {
   },
   'dockets.reports.byStage': {
     account,
-    async calculate(db, today) {
-      const open = (await readOwnDockets(db, today)).filter(({caseOn, closedOn}) => caseOn && !closedOn)
+    async calculate(db, today, _deps, reader) {
+      const open = (await readOwnDockets(db, today, reader)).filter(({caseOn, closedOn}) => caseOn && !closedOn)
       return tally(open, ({state}) => [state])
     },
   },

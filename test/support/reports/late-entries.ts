@@ -24,10 +24,10 @@ async function countLateEntries(deps: Deps, ability: Ability, today: Day, by: 'r
 export const expectedReports: ExpectedReports = {
   'paperRecord.reports.byPerson': {
     account,
-    calculate: (_, today, deps, ability) => countLateEntries(deps, ability, today, 'recordedByName'),
+    calculate: (_, today, deps, {ability}) => countLateEntries(deps, ability, today, 'recordedByName'),
   },
   'paperRecord.reports.byKind': {
     account,
-    calculate: (_, today, deps, ability) => countLateEntries(deps, ability, today, 'subject'),
+    calculate: (_, today, deps, {ability}) => countLateEntries(deps, ability, today, 'subject'),
   },
 }
