@@ -1,5 +1,4 @@
 import type {Deps} from '#core'
-import {findOpenAccountId} from '#services/accounts'
 import type {Day} from '#thai'
 import {band, dayCount, type ExpectedReports, fiscalYear, tally} from './expected.ts'
 import {readOfficeIds} from './offices.ts'
@@ -9,12 +8,8 @@ type Db = Deps['db']
 const account = 'centre-head'
 
 /** Reads the matters from which the head of the centre is not barred. A bar also covers the matters merged with its own. */
-async function readUnbarredMatters(db: Db) {
-  const head = await db
-    .selectFrom('account')
-    .selectAll()
-    .where('id', '=', (await findOpenAccountId(db, account)) ?? '')
-    .executeTakeFirstOrThrow()
+async function readUnbarredMatters(db: Db, accountId: string) {
+  const head = await db.selectFrom('account').selectAll().where('id', '=', accountId).executeTakeFirstOrThrow()
   const matters = await db.selectFrom('matter').selectAll().execute()
   const leadOf = new Map(matters.map(({id, joinedToId}) => [id, joinedToId ?? id]))
   const bars = (await db.selectFrom('matterBar').selectAll().execute()).filter(
@@ -25,21 +20,21 @@ async function readUnbarredMatters(db: Db) {
   return matters.filter(({id}) => !barred.has(leadOf.get(id)))
 }
 
-const readPetitions = async (db: Db) =>
-  (await readUnbarredMatters(db)).filter(
+const readPetitions = async (db: Db, accountId: string) =>
+  (await readUnbarredMatters(db, accountId)).filter(
     ({state, outcome}) => state !== 'joined' && state !== 'handed-over' && outcome !== 'mistaken',
   )
 
-const readReceivedThisYear = async (db: Db, today: Day) =>
-  (await readPetitions(db)).filter(({receivedOn}) => fiscalYear(receivedOn) === fiscalYear(today))
+const readReceivedThisYear = async (db: Db, accountId: string, today: Day) =>
+  (await readPetitions(db, accountId)).filter(({receivedOn}) => fiscalYear(receivedOn) === fiscalYear(today))
 
-const readClosed = async (db: Db) =>
-  (await readPetitions(db)).flatMap(({closedOn, ...rest}) =>
+const readClosed = async (db: Db, accountId: string) =>
+  (await readPetitions(db, accountId)).flatMap(({closedOn, ...rest}) =>
     rest.state === 'closed' && closedOn ? {...rest, closedOn} : [],
   )
 
-async function readReferrals(db: Db) {
-  const readable = new Set((await readUnbarredMatters(db)).map(({id}) => id))
+async function readReferrals(db: Db, accountId: string) {
+  const readable = new Set((await readUnbarredMatters(db, accountId)).map(({id}) => id))
   const links = await db.selectFrom('link').selectAll().where('hidden', '=', 0).execute()
   return links.filter(({matterId}) => readable.has(matterId))
 }
@@ -60,24 +55,28 @@ function average<Row>(rows: Row[], keyOf: (row: Row) => string | null, amountOf:
 export const expectedReports: ExpectedReports = {
   'desk.reports.byTopicAndDistrict': {
     account,
-    calculate: async (db, today) => tally(await readReceivedThisYear(db, today), (it) => [it.topic, it.district]),
+    calculate: async (db, today, _deps, {accountId}) =>
+      tally(await readReceivedThisYear(db, accountId, today), (it) => [it.topic, it.district]),
   },
   'desk.reports.byMonth': {
     account,
-    async calculate(db, today) {
-      const received = (await readPetitions(db)).filter(({receivedOn}) => isInLast12Months(receivedOn, today))
+    async calculate(db, today, _deps, {accountId}) {
+      const received = (await readPetitions(db, accountId)).filter(({receivedOn}) =>
+        isInLast12Months(receivedOn, today),
+      )
       return tally(received, ({receivedOn}) => [receivedOn.slice(0, 7)])
     },
   },
   'desk.reports.byChannel': {
     account,
-    calculate: async (db, today) => tally(await readReceivedThisYear(db, today), ({channel}) => [channel]),
+    calculate: async (db, today, _deps, {accountId}) =>
+      tally(await readReceivedThisYear(db, accountId, today), ({channel}) => [channel]),
   },
   'desk.reports.openByAge': {
     account,
-    async calculate(db, today) {
+    async calculate(db, today, _deps, {accountId}) {
       const officeOf = await readOfficeIds(db)
-      const open = (await readPetitions(db)).filter(({state}) => state !== 'closed')
+      const open = (await readPetitions(db, accountId)).filter(({state}) => state !== 'closed')
       return tally(open, ({agencyId, receivedOn}) => [
         officeOf(agencyId),
         band(dayCount(receivedOn, today), [16, 31, 61, 91, 181]),
@@ -86,24 +85,26 @@ export const expectedReports: ExpectedReports = {
   },
   'desk.reports.daysToClose': {
     account,
-    calculate: async (db, today) =>
+    calculate: async (db, today, _deps, {accountId}) =>
       average(
-        (await readClosed(db)).filter(({closedOn}) => isInLast12Months(closedOn, today)),
+        (await readClosed(db, accountId)).filter(({closedOn}) => isInLast12Months(closedOn, today)),
         ({topic}) => topic,
         ({receivedOn, closedOn}) => dayCount(receivedOn, closedOn),
       ),
   },
   'desk.reports.byOutcome': {
     account,
-    async calculate(db, today) {
-      const closed = (await readClosed(db)).filter(({closedOn}) => fiscalYear(closedOn) === fiscalYear(today))
+    async calculate(db, today, _deps, {accountId}) {
+      const closed = (await readClosed(db, accountId)).filter(
+        ({closedOn}) => fiscalYear(closedOn) === fiscalYear(today),
+      )
       return tally(closed, ({outcome}) => [outcome])
     },
   },
   'link.reports.overdue': {
     account,
-    async calculate(db, today) {
-      const awaited = (await readReferrals(db)).filter(({state}) => state === 'sent')
+    async calculate(db, today, _deps, {accountId}) {
+      const awaited = (await readReferrals(db, accountId)).filter(({state}) => state === 'sent')
       return tally(awaited, ({agencyId, agencyName, dueOn}) => [
         agencyId ?? agencyName,
         dueOn && dueOn < today ? band(dayCount(dueOn, today), [16, 31, 61, 91]) : '(n/a)',
@@ -112,9 +113,11 @@ export const expectedReports: ExpectedReports = {
   },
   'link.reports.daysToAnswer': {
     account,
-    calculate: async (db, today) =>
+    calculate: async (db, today, _deps, {accountId}) =>
       average(
-        (await readReferrals(db)).filter((it) => it.sentOn && it.reportedOn && isInLast12Months(it.reportedOn, today)),
+        (await readReferrals(db, accountId)).filter(
+          (it) => it.sentOn && it.reportedOn && isInLast12Months(it.reportedOn, today),
+        ),
         ({agencyId, agencyName}) => agencyId ?? agencyName,
         ({sentOn, reportedOn}) => dayCount(sentOn ?? '', reportedOn ?? ''),
       ),

@@ -102,12 +102,9 @@ export async function readReadyReports(
     const {client, username} = await signIn(account)
     const href = readyReportPath(list, report, today)
     assert.equal((await client.get(href)).status, 200, href)
-    const answer = await calculate(
-      deps.db,
-      today,
-      deps,
-      await deps.abilityOf(await loadActorByUsername(deps, username)),
-    )
+    const actor = await loadActorByUsername(deps, username)
+    const reader = {ability: await deps.abilityOf(actor), accountId: actor.accountId ?? ''}
+    const answer = await calculate(deps.db, today, deps, reader)
     answers.push({
       title: report.title,
       shown: await readAnswer(client, href),

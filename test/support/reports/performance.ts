@@ -1,6 +1,5 @@
 import type {Deps} from '#core'
 import {readJson} from '#lib'
-import {findOpenAccountId} from '#services/accounts'
 import type {Day} from '#thai'
 import {average, type ExpectedReports, fiscalYear, readAgencyLookup, tally} from './expected.ts'
 
@@ -93,7 +92,7 @@ async function readOfficeIndicators(db: Db, today: Day) {
 }
 
 /** The scores of the province's latest round that has ended, or else of its latest, without the reader's unreleased own. */
-async function readLatestScores(db: Db, today: Day) {
+async function readLatestScores(db: Db, today: Day, accountId: string) {
   const rounds = await db
     .selectFrom('appraisalRound as round')
     .innerJoin('unit', 'unit.id', 'round.unitId')
@@ -104,11 +103,7 @@ async function readLatestScores(db: Db, today: Day) {
     .orderBy('staffKind')
     .execute()
   const round = rounds.find(({endsOn}) => endsOn < today) ?? rounds[0]
-  const reader = await db
-    .selectFrom('account')
-    .select('officialId')
-    .where('id', '=', (await findOpenAccountId(db, account)) ?? '')
-    .executeTakeFirst()
+  const reader = await db.selectFrom('account').select('officialId').where('id', '=', accountId).executeTakeFirst()
   const agencyOf = await readAgencyLookup(db)
   const all = await db
     .selectFrom('appraisal')
@@ -148,13 +143,14 @@ export const expectedReports: ExpectedReports = {
   },
   'calibration.reports.grades': {
     account,
-    calculate: async (db, today) => tally(await readLatestScores(db, today), ({agency, grade}) => [agency, grade]),
+    calculate: async (db, today, _deps, {accountId}) =>
+      tally(await readLatestScores(db, today, accountId), ({agency, grade}) => [agency, grade]),
   },
   'calibration.reports.averages': {
     account,
-    calculate: async (db, today) =>
+    calculate: async (db, today, _deps, {accountId}) =>
       average(
-        await readLatestScores(db, today),
+        await readLatestScores(db, today, accountId),
         ({agency, positionLevel}) => [agency, positionLevel],
         ({score}) => Number(score) / 100,
       ),
