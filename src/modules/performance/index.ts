@@ -64,7 +64,7 @@ export {
   loadScoresForSalaryIncrease,
 } from './round/results.store.ts'
 export {loadOfficeRatingBands} from './round/round.actions.ts'
-export {publishedGrades} from './round/scheme.ts'
+export {appraisedStaffKinds, getAppraisalScheme, publishedGrades} from './round/scheme.ts'
 export {gradeColumn, listScoreScaleWarnings, scoreColumn} from './score-column.ts'
 
 export const performance: Module = {

@@ -3,7 +3,7 @@ import {invalid, notFound} from '#lib'
 import type {ChartSlide} from '#lib/chart'
 import {formatWithCommas} from '#thai'
 import {buildSummaryChart, isComparison, localiseTerms} from './chart.ts'
-import {listActiveFilters, listDefaultConditions, loadOwnFilters} from './conditions.ts'
+import {describeConditions} from './conditions.ts'
 import {type ListView, readArrangedRows} from './list-view.ts'
 import {findReportTitle} from './saved-view.ts'
 import {formatFigure, listSummaryNotes} from './summary.page.ts'
@@ -21,16 +21,13 @@ export async function loadChartSlide<Row>(view: ListView<Row>): Promise<ChartSli
   const summary = arranged && summarise(source, arranged.rows, arrangement, today)
   if (!summary || summary.down.keys.length === 0) throw notFound()
   await source.recordRead?.({rows: arranged.rows, columnNames: arranged.columnNames})
-  const filters = await loadOwnFilters(view, true)
+
   const chart = buildSummaryChart(view, summary)
   const {measure} = arrangement
   const {count, figures} = summary.cellAt(null)
   const figure = measure && figures[0] ? formatFigure(measure, figures[0], t) : formatWithCommas(count)
   const localise = (text: string) => localiseTerms(text, request)
-  const conditions = [
-    ...listDefaultConditions(view, filters),
-    ...listActiveFilters(view, filters).map(({label}) => label),
-  ]
+  const conditions = await describeConditions(view)
   const report = await findReportTitle(view)
   return {
     heading: localise(report ?? view.title),

@@ -63,6 +63,23 @@ export function listActiveFilters<Row>(view: ListView<Row>, filters: readonly Li
   ]
 }
 
-/** Says what the list is limited to where the reader has chosen nothing, such as the open records. */
-export const listDefaultConditions = <Row>({query, request: {t}}: ListView<Row>, filters: readonly ListFilter[]) =>
-  filters.flatMap(({name, label, blank}) => (blank && !query[name] ? `${t(label)} · ${t(blank)}` : []))
+/**
+ * Lists what the list is limited to where the reader has chosen nothing, such as the open records. `href` is the list
+ * without that limit, or else its filter form.
+ */
+export function listDefaultFilters<Row>({query, linkTo, request: {t}}: ListView<Row>, filters: readonly ListFilter[]) {
+  return filters.flatMap(({name, label, blank, options}) => {
+    if (!blank || query[name]) return []
+    const widest = options?.find(({value}) => value === 'all' || value === 'with')
+    return {
+      label: `${t(label)} · ${t(blank)}`,
+      href: withQuery(linkTo(), widest ? {[name]: widest.value} : {panel: 'filters'}),
+    }
+  })
+}
+
+/** Says which rows a list has, for a file that leaves Mukda. */
+export async function describeConditions<Row>(view: ListView<Row>): Promise<string[]> {
+  const filters = await loadOwnFilters(view, true)
+  return [...listDefaultFilters(view, filters), ...listActiveFilters(view, filters)].map(({label}) => label)
+}

@@ -3,7 +3,7 @@ import {pageHead, withQuery} from '#web'
 import {buildSeriesChart} from '#web/charts'
 import {isArrangementParameter, maxDimensions, toArrangementParameters} from './arrangement.ts'
 import {buildSummaryChart} from './chart.ts'
-import {listActiveFilters, listDefaultConditions, loadOwnFilters} from './conditions.ts'
+import {listActiveFilters, listDefaultFilters, loadOwnFilters} from './conditions.ts'
 import {listColumnDimensions} from './dimensions.ts'
 import {buildFilterForm, hasFilterPanel} from './filter-panel.page.ts'
 import {canExportList, type ListFilter, type ListPageParts, type RowsPage, withoutEmpty} from './list.ts'
@@ -182,19 +182,21 @@ export async function buildListPage<Row>(view: ListView<Row>) {
   const {t} = view.request
   const {rows, total = null, arranged, summary, ...paging} = await readContent(view)
   const panel = problems.length > 0 ? 'filters' : query.panel
-  const filters = await loadOwnFilters(view, summary !== null || panel === 'filters' || Boolean(query.print))
+  const isNarrowed =
+    arrangement.selections.length + arrangement.ranges.length > 0 ||
+    view.searched !== '' ||
+    arrangement.uncounted === 'without'
+  // In these cases the list's own lead, which says what it covers, is not shown.
+  const showsDefaults = isNarrowed || summary !== null || Boolean(query.print)
+  const filters = await loadOwnFilters(view, showsDefaults || panel === 'filters')
   const active = listActiveFilters(view, filters)
-  const chips = [...active, ...listArrangementChips(view)]
+  const chips = [...(showsDefaults ? listDefaultFilters(view, filters) : []), ...active, ...listArrangementChips(view)]
   const pager = buildPager(view, {rows, ...paging})
   const parts = (await source.page?.({rows, total, isPlain: chips.length === 0 && pager.first === null})) ?? {}
   const report = await findReportTitle(view)
   const above = [...(parts.above ?? []), ...(report ? [{label: view.title, href: view.path}] : [])]
   const table =
     summary && arranged && (total || summary.down.keys.length > 0) ? buildSummaryTable(view, summary, arranged) : null
-  const isNarrowed =
-    arrangement.selections.length + arrangement.ranges.length > 0 ||
-    view.searched !== '' ||
-    arrangement.uncounted === 'without'
   const lead = isNarrowed && total !== null ? t('list.selected', {count: total}) : (parts.lead ?? null)
   const totals = arranged && !summary ? listRowTotals(view, arranged) : []
   const links = withoutEmpty(parts.links)
@@ -230,7 +232,6 @@ export async function buildListPage<Row>(view: ListView<Row>) {
     chips,
     clear: linkToUnfiltered(view, filters),
     notes: [
-      ...(summary || query.print ? listDefaultConditions(view, filters) : []),
       ...(summary && arranged ? listSummaryNotes(view, summary, arranged) : []),
       ...(summary ? listCutNotes(summary, t) : []),
       ...(source.notes ?? []),

@@ -4,7 +4,7 @@ import {forbidden, invalid} from '#lib'
 import type {ExportCellValue, NumberFormat} from '#lib/sheets'
 import {buildSheetCell} from './cells.ts'
 import {buildSummaryChart} from './chart.ts'
-import {listActiveFilters, listDefaultConditions, loadOwnFilters} from './conditions.ts'
+import {describeConditions} from './conditions.ts'
 import {canExportList, type List, type ListRequest} from './list.ts'
 import {type ListColumn, toPlainNumber} from './list-column.ts'
 import {buildListExportEvent} from './list-export.store.ts'
@@ -47,7 +47,7 @@ async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Ro
   const figureHeadings = across
     ? [...across.keys, null].map((key) => formatKeyLabel(across, key, t))
     : [null, ...measures].map((measure) => formatMeasureLabel(measure, t))
-  const filters = await loadOwnFilters(view, true)
+
   const rows = [...down.keys, null].map((key) => [formatKeyLabel(down, key, t), ...listCells(key)])
   const numberFormat = chooseNumberFormat(view.arrangement.measure?.column)
   const figureFormats = across
@@ -67,8 +67,7 @@ async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Ro
     count: rows.length,
     notes: [
       ...(across ? [formatMeasureLabel(view.arrangement.measure, t)] : []),
-      ...listDefaultConditions(view, filters),
-      ...listActiveFilters(view, filters).map(({label}) => label),
+      ...(await describeConditions(view)),
       ...listSummaryNotes(view, summary, arranged),
       ...(view.source.notes ?? []),
     ],
@@ -129,7 +128,8 @@ export async function buildListSheet<Row>(
           numberFormats: columns.map((it) => (it.format && it.kind !== 'money' ? undefined : chooseNumberFormat(it))),
           rows: listRows(),
           count: arranged?.rows.length ?? null,
-          notes: source.notes ?? [],
+          // Programs read every row of a workbook with stored values as a record.
+          notes: [...(source.keepsStoredValues ? [] : await describeConditions(opened)), ...(source.notes ?? [])],
           keepsStoredValues: source.keepsStoredValues ?? false,
         }),
   }

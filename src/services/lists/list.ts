@@ -57,7 +57,7 @@ export type ListFilter = {
   /** A choice among `options` if omitted. */
   kind?: 'date' | 'text'
   options?: readonly Option[]
-  /** What the list shows without this filter, if that is not everything. Tables and charts state it. */
+  /** What the list shows without this filter, if that is not everything. Give it an option `all`, which lifts that limit. */
   blank?: string
 }
 

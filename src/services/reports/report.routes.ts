@@ -17,7 +17,7 @@ import {
   withdrawalForm,
   withQuery,
 } from '#web'
-import {findReadyReportPath, listAllowedReports, loadReportedLists, namedReportPath} from './reports.ts'
+import {canOpenView, findReadyReportPath, listAllowedReports, loadReportedLists, namedReportPath} from './reports.ts'
 import {changeSavedView, savedViewWithdrawal, saveView} from './saved-view.actions.ts'
 
 function requireOfficeRole({state: {caller}}: Ctx) {
@@ -29,23 +29,23 @@ async function loadReportsPage(ctx: Ctx, deps: Deps) {
   const caller = requireOfficeRole(ctx)
   const t = translatorFor(ctx)
   const lists = await loadReportedLists(deps, caller)
-  const views = await savedViews.all(deps.db, caller.ability).orderBy('name').execute()
+  const saved = []
+  for (const view of await savedViews.all(deps.db, caller.ability).orderBy('name').execute()) {
+    const list = lists.find(({path}) => path === view.path)
+    const isOwn = can(caller.ability, 'edit', 'SavedList', view)
+    if (!isOwn && !(list && (await canOpenView(deps, ctx.state, list, view.query)))) continue
+    const shared = view.sharedWith && t('savedList.shared', {role: t(`role.${view.sharedWith}`)})
+    saved.push({
+      name: view.name,
+      href: savedViewPath(view),
+      about: [list && t(list.title), shared].filter(Boolean).join(' · '),
+      edit: isOwn ? `${reportsPath}/${view.id}` : null,
+      removal: isOwn ? `${reportsPath}/${view.id}/removal` : null,
+    })
+  }
   return {
     ...pageHead(t('reports.many')),
-    // A view that is shared with a role may be of a list that this holder of the role cannot open.
-    saved: views.flatMap((view) => {
-      const list = lists.find(({path}) => path === view.path)
-      const isOwn = can(caller.ability, 'edit', 'SavedList', view)
-      if (!list && !isOwn) return []
-      const shared = view.sharedWith && t('savedList.shared', {role: t(`role.${view.sharedWith}`)})
-      return {
-        name: view.name,
-        href: savedViewPath(view),
-        about: [list && t(list.title), shared].filter(Boolean).join(' · '),
-        edit: isOwn ? `${reportsPath}/${view.id}` : null,
-        removal: isOwn ? `${reportsPath}/${view.id}/removal` : null,
-      }
-    }),
+    saved,
     areas: reportAreas.flatMap((area) => {
       const own = lists.filter((list) => list.area === area)
       const reports = own.flatMap((list) =>

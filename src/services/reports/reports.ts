@@ -1,6 +1,9 @@
 import {type Caller, type Deps, listEnabledModules} from '#core'
-import {type List, readyReportPath, reportsPath} from '#services/lists'
+import {Refusal} from '#lib'
+import {buildListRequest, type List, openListView, readyReportPath, reportsPath} from '#services/lists'
 import type {SearchablePage} from '#services/search'
+import type {Lang} from '#thai'
+import {parseQueryParams} from '#web'
 
 /** Loads the lists that the page of reports offers to a reader. */
 export async function loadReportedLists(deps: Deps, caller: Pick<Caller, 'ability' | 'actor'>): Promise<List[]> {
@@ -31,3 +34,20 @@ export const listSearchableReports = async (deps: Deps, caller: Caller): Promise
       shows: () => true,
     })),
   )
+
+/** A view that is shared with a role may use a column or a filter that some holders of the role lack. */
+export async function canOpenView(
+  deps: Deps,
+  {caller, lang}: {caller: Caller; lang: Lang},
+  list: List,
+  querystring: string,
+) {
+  try {
+    const request = buildListRequest(deps, caller, {query: parseQueryParams({querystring}), lang, purpose: 'page'})
+    await openListView(list, request, list.path)
+    return true
+  } catch (error) {
+    if (error instanceof Refusal) return false
+    throw error
+  }
+}

@@ -49,12 +49,16 @@ test('findings grouped by two columns show each group’s money owed, link to th
   t.like(owed.summary.lines, [{cells: [{text: '40,900'}]}, {cells: [{text: '0'}, {text: '0'}]}])
   const rows = await readPageJson(auditor, lines[0].cells[0].href)
   t.deepEqual([titlesOf(rows), rows.total], [['ค่าเช่า', 'เงินยืม'], 2])
-  t.is(rows.chips.length, 3)
+  t.is(rows.chips.length, 4)
   t.is((await auditor.client.get(address)).status, 200)
   const readTable = async (href: string) =>
     (await downloadWorkbookAsCsv(auditor.client, href)).text.split('\n').slice(1, 4)
   t.deepEqual(await readTable(page.export.href), ['สูง,2,0,2', 'ต่ำ,0,1,1', 'รวม,2,1,3'])
-  t.deepEqual(await readTable(owed.export.href), ['สูง,40900,0,40900', 'ต่ำ,0,0,0', 'รวม,40900,0,40900'])
+  t.deepEqual(await readTable(owed.export.href), [
+    'สูง,"40,900.00",0.00,"40,900.00"',
+    'ต่ำ,0.00,0.00,0.00',
+    'รวม,"40,900.00",0.00,"40,900.00"',
+  ])
 })
 
 test('a date that cannot be read or that ends a range before its start is shown with its problem', async (t) => {
@@ -68,7 +72,7 @@ test('a date that cannot be read or that ends a range before its start is shown 
 
 test('counts of findings say that closed findings are left out, unless they are asked for', async (t) => {
   const {auditor} = await threeFindings(t)
-  t.deepEqual((await readPageJson(auditor, `${list}?countBy=issuedOn`)).notes, ['สถานะ · ที่ยังไม่ยุติ'])
+  t.like(await readPageJson(auditor, `${list}?countBy=issuedOn`), {chips: [{label: 'สถานะ · ที่ยังไม่ยุติ'}]})
   const all = await readPageJson(auditor, `${list}?state=all&countBy=issuedOn`)
   t.like(all, {notes: {length: 0}, chips: [{label: 'สถานะ · ทั้งหมด รวมที่ยุติแล้ว'}]})
 })
@@ -78,7 +82,7 @@ test('changing or removing a filter keeps the list’s grouping', async (t) => {
   const page = await readPageJson(auditor, `${list}?origin=others&countBy=severity`)
   t.deepEqual(
     page.chips.map(({href}: Link) => href),
-    [`${list}?countBy=severity`, `${list}?origin=others`],
+    [`${list}?origin=others&countBy=severity&state=all`, `${list}?countBy=severity`, `${list}?origin=others`],
   )
   t.deepEqual((await readPageJson(auditor, page.filters.href)).filters.form.keep, [
     {name: 'countBy', value: 'severity'},
@@ -89,4 +93,10 @@ test('a reader who may not open the list gets neither its counts nor their expor
   const {governor, head} = await threeFindings(t)
   for (const address of [`${list}?countBy=agency`, `${list}/export.xlsx?countBy=agency`])
     t.deepEqual([(await governor.client.get(address)).status, (await head.client.get(address)).status], [200, 404])
+})
+
+test('rows that are filtered by a column state the list’s default, which one click lifts', async (t) => {
+  const {auditor} = await threeFindings(t)
+  const [chip] = (await readPageJson(auditor, `${list}?from.dueOn=2020-01-01`)).chips
+  t.deepEqual(chip, {label: 'สถานะ · ที่ยังไม่ยุติ', href: `${list}?from.dueOn=2020-01-01&state=all`})
 })

@@ -166,3 +166,11 @@ test('an export that follows from a list’s columns is in the reader’s langua
     t.true(lines.some((line) => [number, kind, state].every((cell) => line.includes(cell))))
   t.is((await client.getJson('/trail?type=audit.engagements.exported')).json().items.length, 1)
 })
+
+test('a workbook of rows says under them which rows it has', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const client = await signedInClient(deps, await serve(t, deps), 'hr-head')
+  const {text} = await downloadWorkbookAsCsv(client, '/personnel/officials/export.xlsx?asOf=2026-09-30&from.age=59')
+  const notes = text.split('\n').filter((line) => line.startsWith('* '))
+  for (const condition of [/สถานะ/, /30 ก\.ย\. 2569/, /อายุ.*ตั้งแต่ 59/]) t.regex(notes.join(), condition)
+})

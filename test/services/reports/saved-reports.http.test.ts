@@ -75,3 +75,15 @@ test('the search finds a ready report for those who may open it', async (t) => {
   t.regex((await readPage(auditor, (await auditor.get(address)).location ?? '')).title, /^เงินค้างส่งคืน/)
   t.is((await (await as('hr-head')).get(address)).status, 404)
 })
+
+test('a shared report is not offered to a holder of the role who lacks its column', async (t) => {
+  const as = await openOffice(t)
+  const head = await as('hr-head')
+  await save(head, `${staffByKind}&measure=sum:salary`, {name: 'เงินเดือน', sharedWith: 'unit-head'})
+  await save(head, staffByKind, {name: 'กำลังคน', sharedWith: 'unit-head'})
+  const {saved} = await readPage(await as('unit-head'), '/reports')
+  t.deepEqual(
+    saved.map(({name}: Saved) => name),
+    ['กำลังคน'],
+  )
+})

@@ -60,7 +60,7 @@ async function resolveFilter(request: ListRequest, query: ListQuery) {
   return {
     ...read,
     named: [...arranged, ...chosen, ...splitNames(query.measure?.slice(4))],
-    hidesDefault: isDefault && filtered.length > 0 && !query.countBy && Boolean(filter.indexed.only.status),
+
     implied: {
       ...(isWidened && {status: allStatusesFilterValue}),
       ...(telling.length > 0 && !query.countBy && {columns: [...columns].join(',')}),
@@ -178,9 +178,9 @@ export const staffList = defineList<StaffRow>({
     ),
   ],
   async open(request) {
-    const {today, purpose, t} = request
+    const {today, purpose} = request
     const query = applyFilterFormFields(request.query, shownColumns)
-    const {filter, problems, named, hidesDefault, implied} = await resolveFilter(request, query)
+    const {filter, problems, named, implied} = await resolveFilter(request, query)
     const isTable = splitNames(query.countBy).some(Boolean)
     const {source, directory, isIndexed} = await buildRosterSource(request, filter, isTable)
     const isPaged = !source.readAll || (isIndexed && purpose === 'page' && !excludesRetirees(filter, today))
@@ -196,7 +196,7 @@ export const staffList = defineList<StaffRow>({
       href: ({id}) => officialPath(id) + dates,
       search: {hint: 'personnel.official.list.searchPlaceholder', isOwn: true},
       filters: () => listRosterFilters(request, directory, filter.indexed, query.status),
-      notes: hidesDefault ? [t('roster.note.inService'), ...notes] : notes,
+      notes,
       page: ({rows, total}) => ({
         ...buildPageParts(request, filter, query, rows.length > 0),
         lead: problems.length > 0 ? null : describeList(request, filter, directory, total),

@@ -1,5 +1,7 @@
 // The salary increases in force, with a row for each official and round.
+
 import {canSome, type Translate} from '#core'
+import {appraisedStaffKinds, getAppraisalScheme} from '#modules/performance'
 import {agencyColumn, nameColumn, type UnitDirectory, unitDirectory} from '#modules/personnel'
 import {defineList, type ListColumn, pageByOffset, translatedCodes} from '#services/lists'
 import {formatDay} from '#thai'
@@ -8,7 +10,7 @@ import {roundsCrumb, salaryLinePath, salaryLinesPath} from '../round/round.ts'
 import {eligibilityVerdicts} from '../tables.ts'
 import {listOrderedLines, listOrderedRoundDates, type OrderedLine} from './list.store.ts'
 
-function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<OrderedLine>[] {
+function buildColumns(directory: UnitDirectory, grades: string[], t: Translate): ListColumn<OrderedLine>[] {
   const money = (name: 'salary' | 'raised' | 'specialPay'): ListColumn<OrderedLine> => ({
     name,
     label: t(`salaryLine.field.${name}`),
@@ -27,7 +29,7 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Ordere
       value: (row) => row.verdict,
       ...translatedCodes(eligibilityVerdicts, 'salaryLine.verdict', t),
     },
-    {name: 'grade', label: t('salaryLine.field.grade'), value: (row) => row.grade},
+    {name: 'grade', label: t('salaryLine.field.grade'), value: (row) => row.grade, order: grades},
     money('salary'),
     {
       name: 'percent',
@@ -68,7 +70,8 @@ export const salaryIncreaseList = defineList<OrderedLine>({
       keywords: 'ขึ้นเงินเดือน เลื่อนขั้น วงเงิน งบประมาณ raise pay budget',
     },
   ],
-  async open({deps: {db}, ability, query, lang, t}) {
+  async open({deps: {db}, ability, query, lang, today, t}) {
+    const grades = appraisedStaffKinds.flatMap((kind) => getAppraisalScheme(kind, today).bands.map(({grade}) => grade))
     const days = await listOrderedRoundDates(db, ability)
     const {round = days[0] ?? 'all'} = readFilters(query, {round: choiceFilter([...days, 'all'])})
     const day = round === 'all' ? null : round
@@ -76,7 +79,7 @@ export const salaryIncreaseList = defineList<OrderedLine>({
     const options = days.map((value) => ({value, label: formatDay(value, lang, 'short')}))
     return {
       ...(day && {title: t('salaryLine.list.titleOn', {day})}),
-      columns: buildColumns(await unitDirectory(db, day ?? undefined), t),
+      columns: buildColumns(await unitDirectory(db, day ?? undefined), grades, t),
       shown: ['name', 'agency', 'effectiveOn', 'grade', 'percent', 'raised', 'specialPay'],
       ...pageByOffset(read),
       href: ({id}) => salaryLinePath(id),
