@@ -46,7 +46,8 @@ function addTable(workbook: xlsx.Workbook, {sheet, headings, numberFormats, note
       const format = formats.getOrInsertComputed(code, () => createFormat().setNumFormat(code))
       worksheet.writeNumberWithFormat(top + index + 1, column, cell, format)
     }
-  for (const [index, note] of notes.entries()) writeText(rows.length + 2 + index, 0, `* ${note}`)
+  for (const [index, note] of notes.entries())
+    writeText(rows.length + 2 + index, 0, note.startsWith('*') ? note : `* ${note}`)
   for (let row = 0; row < top + rows.length + 2 + notes.length; row += 1) worksheet.setRowHeightPixels(row, rowHeight)
   return worksheet.setLandscape().setPrintFitToPages(1, 0)
 }

@@ -38,6 +38,17 @@ function pickLargest(keys: string[], limit: number, sizeOf: SizeOf): string[] {
   return keys.filter((key) => largest.has(key))
 }
 
+/** The lowest averages say as much as the highest, so this returns both ends in the order of the table. */
+function pickExtremes(keys: string[], limit: number, averageOf: (key: string) => number | null): string[] {
+  if (keys.length <= limit) return keys
+  const ranked = keys
+    .filter((key) => averageOf(key) !== null)
+    .sort((one, other) => (averageOf(other) ?? 0) - (averageOf(one) ?? 0))
+  const lowest = Math.floor(limit / 2)
+  const picked = new Set([...ranked.slice(0, limit - lowest), ...ranked.slice(-lowest)])
+  return keys.filter((key) => picked.has(key))
+}
+
 /** An axis of time must have no gaps, so this returns the run of periods that holds most, and of equal runs the latest. */
 function pickPeriods(keys: string[], limit: number, sizeOf: SizeOf): string[] {
   if (keys.length <= limit) return keys
@@ -123,10 +134,13 @@ function buildFigureChart<Row>(view: ChartView<Row>, summary: Summary<Row>): Ser
     measure ? toMeasuredFigure(measure, figure, t) : {value: figure.value, text: formatWithCommas(figure.value ?? 0)}
 
   const sizeOf = ({value}: Figure) => (value === null ? -1 : Math.abs(value))
-  const pickCategories = (limit: number) =>
-    isOverTime
-      ? pickPeriods(categories.keys, Math.min(limit, maxPeriods), (key) => totalsAt(key).count)
+  function pickCategories(limit: number): string[] {
+    if (isOverTime) return pickPeriods(categories.keys, Math.min(limit, maxPeriods), (key) => totalsAt(key).count)
+    return measure?.isAverage
+      ? pickExtremes(categories.keys, Math.min(limit, maxCategories), (key) => figureAt(key).value)
       : pickLargest(categories.keys, Math.min(limit, maxCategories), (key) => sizeOf(figureAt(key)))
+  }
+  const partialNote = isOverTime ? 'chart.somePeriods' : measure?.isAverage ? 'chart.extremesOnly' : 'chart.largestOnly'
   /** A stack is true only if its parts add up to the whole, and none of them is negative. */
   const addsUp = (category: string, keys: string[]) =>
     keys.reduce((sum, key) => sum + totalsAt(category, key).count, 0) === totalsAt(category).count &&
@@ -155,8 +169,7 @@ function buildFigureChart<Row>(view: ChartView<Row>, summary: Summary<Row>): Ser
     total: all.length,
   })
   const notes = [
-    drawn.length < categories.keys.length &&
-      t(isOverTime ? 'chart.somePeriods' : 'chart.largestOnly', countsOf(categories, drawn)),
+    drawn.length < categories.keys.length && t(partialNote, countsOf(categories, drawn)),
     series && otherKeys.length > 0 && t(isJoined ? 'chart.restJoined' : 'chart.largestOnly', countsOf(series, keys)),
     texts.some((text) => text.endsWith(lackingMark)) && t('chart.lacking', {mark: lackingMark}),
   ]

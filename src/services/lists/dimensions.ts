@@ -111,10 +111,11 @@ export function findDimension<Row>(columns: readonly ListColumn<Row>[], name: st
 /** The longest run of periods in which those without rows are shown. */
 const maxFilledPeriods = 60
 
-/** Lists the periods from one day to another, or nothing if there are too many to show. */
+/** Lists the periods from one day to another. Of too many, it lists the latest. */
 export function listPeriodsBetween(periodOf: (day: Day) => string, from: Day, to: Day): string[] {
   const keys = new Set<string>()
-  for (let day = `${from.slice(0, 7)}-01`; day <= to; day = addMonths(day, 1))
-    if (keys.add(periodOf(day)).size > maxFilledPeriods) return []
+  const first = `${from.slice(0, 7)}-01`
+  for (let day = `${to.slice(0, 7)}-01`; day >= first && keys.size < maxFilledPeriods; day = addMonths(day, -1))
+    keys.add(periodOf(day))
   return [...keys]
 }

@@ -1,6 +1,7 @@
 // The one filter control of a list (`lists/_filters`): its own filters, its columns' values, a period, a range of a
 // quantity, and the choice of columns.
-import {formatDay} from '#thai'
+import type {Problem} from '#lib'
+import {formatDay, isDay} from '#thai'
 import {type FieldDefinition, formModel, type Option} from '#web'
 import {toArrangementParameters, toRangeParameters} from './arrangement.ts'
 import {type Dimension, listColumnDimensions} from './dimensions.ts'
@@ -127,11 +128,23 @@ function listColumnChoices<Row>({source, arrangement}: ListView<Row>) {
     .map((column) => ({name: columnFieldPrefix + column.name, label: column.label, isChecked: chosen.includes(column)}))
 }
 
+/** Returns the values of the form, with the dates of the list's own filters as people type them. */
+const formatOwnDates = <Row>({query, request}: ListView<Row>, filters: readonly ListFilter[]) => ({
+  ...query,
+  ...Object.fromEntries(
+    filters.flatMap(({name, kind}) =>
+      kind === 'date' && isDay(query[name] ?? '')
+        ? [[name, formatDay(query[name] ?? '', request.lang, 'numeric')]]
+        : [],
+    ),
+  ),
+})
+
 export const hasFilterPanel = <Row>({source}: ListView<Row>): boolean =>
   Boolean(source.filters || (source.readAll && source.columns.some(({kind, sortOnly}) => kind || !sortOnly)))
 
 export async function buildFilterForm<Row>(view: ListView<Row>, filters: readonly ListFilter[]) {
-  const {query, path, ownParameters, arrangement} = view
+  const {path, ownParameters, arrangement} = view
   const {t} = view.request
   const own = filters.map((filter): FieldDefinition => ({kind: 'select', blank: 'list.all', ...filter}))
   const choices = [...own, ...(await buildValueFields(view, filters))]
@@ -142,10 +155,7 @@ export async function buildFilterForm<Row>(view: ListView<Row>, filters: readonl
     ...ranges.flatMap((row) => row.edited),
     ...(columns.length > 0 ? ['columns'] : []),
   ]
-  const toModels = (
-    fields: FieldDefinition[],
-    {values, problems} = {values: query as object, problems: view.problems},
-  ) =>
+  const toModels = (fields: FieldDefinition[], {values, problems}: {values: object; problems: Problem[]}) =>
     formModel({fields, submission: null}, {...values}, problems, t).list.map((field) => ({
       ...field,
       help: null,
@@ -158,9 +168,10 @@ export async function buildFilterForm<Row>(view: ListView<Row>, filters: readonl
     keep: [...ownParameters, ...toArrangementParameters(arrangement)]
       .filter(([name]) => !edited.includes(name))
       .map(([name, value]) => ({name, value})),
-    groups: [choices.length > 0 && toModels(choices), ...ranges.map((row) => toModels(row.fields, row))].filter(
-      Boolean,
-    ),
+    groups: [
+      choices.length > 0 && toModels(choices, {values: formatOwnDates(view, filters), problems: view.problems}),
+      ...ranges.map((row) => toModels(row.fields, row)),
+    ].filter(Boolean),
     columns,
   }
 }

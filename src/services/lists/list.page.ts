@@ -167,7 +167,10 @@ function buildOutputs<Row>(view: ListView<Row>, hasContent: boolean, total: numb
   return {
     export:
       hasContent && canExportList(list, request)
-        ? {href: `${path}/export.xlsx${parameters}`, count: isTable ? null : total}
+        ? {
+            href: withQuery(`${path}/export.xlsx${parameters}`, {report: isTable ? request.query.report : null}),
+            count: isTable ? null : total,
+          }
         : null,
     print: hasContent ? withQuery(address, {report: request.query.report, print: 'all'}) : null,
     save:
@@ -209,14 +212,14 @@ export async function buildListPage<Row>(view: ListView<Row>) {
     hasLead: !summary && (lead !== null || totals.length > 0),
     lead: summary ? null : lead,
     totals,
-    add: parts.add || null,
+    add: (!summary && parts.add) || null,
     links: links.length > 2 ? [] : links,
     menu: links.length > 2 ? links : [],
     tabs: keepArrangement(view, parts.tabs),
     years: keepArrangement(view, parts.years),
     quickFilters: parts.quickFilters ?? null,
     hasTools,
-    search: buildSearch(view),
+    search: summary ? null : buildSearch(view),
     filters:
       hasTools && hasFilterPanel(view)
         ? {

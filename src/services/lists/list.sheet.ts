@@ -20,8 +20,15 @@ import {
   requireListAllowed,
   rowBatchSize,
 } from './list-view.ts'
+import {findReportTitle} from './saved-view.ts'
 import type {SpreadsheetExport, SpreadsheetExportLoader} from './sheet.ts'
-import {formatKeyLabel, formatMeasureLabel, listShownMeasures, listSummaryNotes} from './summary.page.ts'
+import {
+  formatKeyLabel,
+  formatMeasureLabel,
+  formatSummaryTitle,
+  listShownMeasures,
+  listSummaryNotes,
+} from './summary.page.ts'
 import {type Summary, summarise, type Totals} from './summary.ts'
 
 const chooseNumberFormat = <Row>(column?: ListColumn<Row>): NumberFormat =>
@@ -66,10 +73,11 @@ async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Ro
     rows,
     count: rows.length,
     notes: [
-      ...(across ? [formatMeasureLabel(view.arrangement.measure, t)] : []),
+      `${(await findReportTitle(view)) ?? view.title} · ${formatSummaryTitle(view, summary)}`,
       ...(await describeConditions(view)),
       ...listSummaryNotes(view, summary, arranged),
       ...(view.source.notes ?? []),
+      t('chart.madeOn', {day: view.request.today}),
     ],
   }
 }

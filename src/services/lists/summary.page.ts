@@ -107,13 +107,21 @@ export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row
     return {key, label: formatKeyLabel(down, key, t), href, count: totals.count, cells}
   }
 
+  const lines = down.keys.slice(0, maxLines).map(buildLine)
+  const total = buildLine(null)
+  const overall = total.cells.at(across || arrangement.measure ? -1 : 0)
   return {
     title: formatSummaryTitle(view, summary),
+    // The last row of a long table is not on the first screen.
+    overall:
+      lines.length > 10 && overall
+        ? t(arrangement.measure?.isAverage ? 'chart.overallAverage' : 'chart.total', {figure: overall.text})
+        : null,
     heading: down.dimension.label,
     isCross: across !== null,
     headings,
-    lines: down.keys.slice(0, maxLines).map(buildLine),
-    total: buildLine(null),
+    lines,
+    total,
   }
 }
 

@@ -47,15 +47,19 @@ async function loadReportsPage(ctx: Ctx, deps: Deps) {
     ...pageHead(t('reports.many')),
     saved,
     areas: reportAreas.flatMap((area) => {
-      const own = lists.filter((list) => list.area === area)
-      const reports = own.flatMap((list) =>
-        listAllowedReports(list, caller).map((report) => ({
-          label: t(report.title),
-          href: readyReportPath(list, report, deps.clock.today()),
-        })),
-      )
-      const links = own.map(({title, path}) => ({label: t(title), href: path}))
-      return own.length > 0 ? {title: t(`layout.group.${area}`), reports, lists: links} : []
+      const own = lists
+        .filter((list) => list.area === area)
+        .map((list) => ({
+          label: t(list.title),
+          href: list.path,
+          reports: listAllowedReports(list, caller).map((report) => ({
+            label: t(report.title),
+            href: readyReportPath(list, report, deps.clock.today()),
+          })),
+        }))
+      const groups = own.filter(({reports}) => reports.length > 0)
+      const otherLists = own.filter(({reports}) => reports.length === 0)
+      return groups.length > 0 ? {title: t(`layout.group.${area}`), groups, otherLists} : []
     }),
   }
 }

@@ -151,3 +151,15 @@ test('the chart of a list that compares two columns has their totals side by sid
   t.deepEqual(describe({countBy: 'who'}), ['A: 15 | 12*', 'B: 8 | Unknown'])
   t.deepEqual(describe({countBy: 'who', measure: 'avg:planned'}), ['B: 8', 'A: 7.5'])
 })
+
+test('a chart of too many averages keeps the lowest as well as the highest', (t) => {
+  const rows = Array.from({length: 25}, (_, index) => ({agency: `agency ${index}`, amount: index * 100}))
+  const bars = describeBars(draw(rows, {countBy: 'agency', measure: 'avg:amount'}).chart)
+  t.deepEqual([bars.length, bars[0], bars.at(-1)], [20, 'agency 24: 24', 'agency 0: 0'])
+})
+
+test('one date long ago does not make an axis of months skip the empty ones', (t) => {
+  const rows = ['2016-01-05', '2026-01-05', '2026-03-05'].map((dueOn) => ({dueOn}))
+  const bars = describeBars(draw(rows, {countBy: 'dueOn:month'}).chart)
+  t.deepEqual(bars.slice(-4), ['Dec 2025: 0', 'Jan 2026: 1', 'Feb 2026: 0', 'Mar 2026: 1'])
+})
