@@ -164,7 +164,7 @@ export const resultList = defineList<ListedResult>({
     },
   ],
   async open(request) {
-    const {deps, ability, query, today, lang} = request
+    const {deps, ability, query, today, lang, purpose, t} = request
     const reading = buildResultViewContext(deps, ability, lang)
     const filter = parseResultFilter(query, reading.catalogue)
     return {
@@ -174,6 +174,7 @@ export const resultList = defineList<ListedResult>({
       href: ({id}) => compliancePaths.result(id),
       search: {hint: 'compliance.result.list.search', isOwn: true},
       filters: () => loadResultFilters(request, reading, filter),
+      notes: purpose === 'page' || query.countBy ? [t('list.covers.readable')] : [],
       page: ({rows, total}) => buildPageParts(request, filter, rows, total),
       exportEventOf: (count) => ({
         type: 'compliance.results.exported',

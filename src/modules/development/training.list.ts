@@ -1,4 +1,5 @@
 // The training in the personnel files, with a row for each time that an official attended.
+import {personnelCoverage} from '#modules/personnel'
 import {defineList, translatedCodes} from '#services/lists'
 import {trainingKinds} from './course/course.ts'
 import type {FileEntry} from './file-entries.store.ts'
@@ -14,6 +15,7 @@ export const trainingList = defineList<FileEntry>({
   isGrouped: true,
   exports: fileEntryExports,
   area: 'people',
+  coverage: personnelCoverage,
   reports: [
     {
       title: 'development.reports.byAgency',

@@ -24,8 +24,9 @@ export const buildListedYearLinks = (
   })),
 ]
 
-/** An official without a role sees only his own agreement, so reports on the offices are not for him. */
-export const hasRole = (_: unknown, {grants}: ListRequest['actor']): boolean => grants.length > 0
+/** Any other reader of agreements has only his own. */
+export const canReadOfficeAgreements = (ability: ListRequest['ability']): boolean =>
+  ability.rulesFor('read', 'Agreement').some(({inverted, conditions}) => !inverted && conditions?.unitId !== undefined)
 
 export const fiscalYearColumn = <Row>(yearOf: (row: Row) => number, t: Translate): ListColumn<Row> => ({
   name: 'fiscalYear',

@@ -113,7 +113,7 @@ export {removeScheduledLeave, saveScheduledLeave} from './leave/scheduled-leave.
 export type {LeaveTable} from './leave/tables.ts'
 export {loadPaidShareLookup} from './leave/unpaid.store.ts'
 export {describeDifference} from './liaison/difference.page.ts'
-export {agencyColumn, nameColumn, unitColumn} from './list-columns.ts'
+export {agencyColumn, nameColumn, personnelCoverage, unitColumn} from './list-columns.ts'
 export {listOfficeHoldersFromRegister} from './office-holders.store.ts'
 export {checkSalaryPlausibility} from './official/implausible-salary.ts'
 export {exportOfficials} from './official/list/list.export.ts'

@@ -85,3 +85,9 @@ export function pendingOrderColumn<Row extends {order?: {orderId: string; state:
   }
   return canSome(ability, 'read', 'Order') ? [column] : []
 }
+
+/** The `coverage` of a list of officials' records, which an agency's head or clerk sees only for that agency. */
+export const personnelCoverage = {
+  wholeFor: ['governor', 'deputy-governor', 'hr-head', 'hr-officer'],
+  note: 'list.covers.units',
+} as const

@@ -1,5 +1,5 @@
 // The lists of the approval requests that the reader's office has submitted, and of those that the reader has signed.
-import {approverOffices, hasOfficeRole} from '#core'
+import {approverOffices, hasOfficeRole, hasRole} from '#core'
 import {
   defineList,
   type ListColumn,
@@ -77,7 +77,8 @@ const proposedRequestList = defineList<InboxRow>({
       title: 'decision.reports.waiting',
       query: {'is.state': 'open', countBy: 'at,daysWaiting:band'},
       keywords: 'รอลงนาม รอพิจารณา ค้าง แฟ้มเสนอ signature pending',
-      allows: (_, actor) => hasOfficeRole(actor),
+      // What waits for the governor is in his inbox, and not among his own proposals.
+      allows: (_, actor) => hasOfficeRole(actor) && !hasRole(actor, 'governor', 'deputy-governor', 'front-office'),
     },
   ],
   async open(request) {
@@ -127,6 +128,7 @@ const proposedRequestList = defineList<InboxRow>({
       ...buildSource(request, 'proposed', (after, limit) => listOfficeRequests(deps.db, ability, after, limit)),
       columns,
       shown: ['title', 'kind', 'proposedBy', 'proposedOn', 'at', 'since', 'state'],
+      notes: [t('decision.list.onlyOwn')],
       uncounted: {
         column: 'state',
         label: t('decision.list.uncounted'),

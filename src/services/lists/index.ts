@@ -1,12 +1,13 @@
 // Lists: the page, filters, tables, charts, print and export of each follow from one declaration.
 export {arrangeListRows} from './arranged-data.ts'
-export {hasColumnRange, isColumnFilterParameter, listFilteredColumnNames} from './arrangement.ts'
+export {isColumnFilterParameter, listFilteredColumnNames} from './arrangement.ts'
 export {readCellData} from './cells.ts'
 export {applyFilterFormFields} from './filter-fields.ts'
 export {loadListPage, serveList} from './list.routes.ts'
 export {createListSheetLoader} from './list.sheet.ts'
 export {
   defineList,
+  isListReported,
   type List,
   type ListFilter,
   type ListQuery,

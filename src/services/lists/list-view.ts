@@ -14,6 +14,7 @@ import {readCellData} from './cells.ts'
 import {applyFilterFormFields} from './filter-fields.ts'
 import type {List, ListQuery, ListRequest, OpenedList} from './list.ts'
 import type {ListColumn} from './list-column.ts'
+import {openListSource} from './open-source.ts'
 import {selectRows, sortRows} from './select-rows.ts'
 import {listTableMeasures} from './summary.ts'
 
@@ -62,7 +63,7 @@ export type ListView<Row> = Awaited<ReturnType<typeof openListView<Row>>>
  * @throws Refusal invalid
  */
 export async function openListView<Row>(list: List<Row>, request: ListRequest, path: string, parent?: unknown) {
-  const source = await list.open(request, parent)
+  const source = await openListSource(list, request, parent)
   const typed = applyFilterFormFields(request.query, pickColumns(source.columns, source.shown))
   const query = source.implied ? {...typed, ...source.implied} : typed
   const arrangeable = source.readAll ? source.columns : []

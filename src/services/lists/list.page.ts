@@ -6,7 +6,14 @@ import {buildSummaryChart} from './chart.ts'
 import {listActiveFilters, listDefaultFilters, loadOwnFilters} from './conditions.ts'
 import {listColumnDimensions} from './dimensions.ts'
 import {buildFilterForm, hasFilterPanel} from './filter-panel.page.ts'
-import {canExportList, type ListFilter, type ListPageParts, type RowsPage, withoutEmpty} from './list.ts'
+import {
+  canExportList,
+  isListReported,
+  type ListFilter,
+  type ListPageParts,
+  type RowsPage,
+  withoutEmpty,
+} from './list.ts'
 import {type ArrangedRows, type ListView, needsAllRows, pagingParameters, readArrangedRows} from './list-view.ts'
 import {buildRowsTable, buildSortLink} from './rows.page.ts'
 import {findReportTitle, saveViewPath} from './saved-view.ts'
@@ -174,7 +181,7 @@ function buildOutputs<Row>(view: ListView<Row>, hasContent: boolean, total: numb
         : null,
     print: hasContent ? withQuery(address, {report: request.query.report, print: 'all'}) : null,
     save:
-      list.area && parameters && view.problems.length === 0
+      isListReported(list, request) && parameters && view.problems.length === 0
         ? withQuery(saveViewPath, {path, query: parameters.slice(1)})
         : null,
   }

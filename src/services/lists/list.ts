@@ -1,5 +1,5 @@
 // The declaration of a list of records. Its page, filters, tables, charts, print, workbook and reports follow from it.
-import type {Ability, Actor, Caller, Deps, NewEvent} from '#core'
+import type {Ability, Actor, Caller, Deps, NewEvent, Role} from '#core'
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import type {Crumb, Ctx, confirmButton, Option, PageViewerContextWithActor} from '#web'
@@ -162,7 +162,19 @@ export type List<Row = unknown, Parent = unknown> = {
   exports: boolean | {allows?(ability: Ability, actor: Actor): boolean; job?: string}
   /** The heading under which the page of reports offers the list, its reports and the views that people save. */
   area?: (typeof reportAreas)[number]
+  /** Keeps the list off the page of reports for those who may open it, but would find little more than themselves. */
+  offers?(ability: Ability, actor: Actor): boolean
   reports?: readonly Report[]
+  /**
+   * The roles that see all the province's rows. Any other reader gets the message `note`, which says whose records the
+   * list covers, and is never told that there are none.
+   */
+  coverage?: {wholeFor: readonly Role[]; note: string}
+  /**
+   * The parameters that narrow the list unless they are `all`, and what sets them to `all`. For a year or round, that
+   * is a range on any of the `dates`. For a state, it is any question about the columns that its rows cannot have.
+   */
+  liftedDefaults?: Readonly<Record<string, 'dates' | readonly string[]>>
   /** A template that fills the slots `above`, `below`, `tools`, `searchForm` or `status` and ends by calling `lists/page`. */
   view?: string
   /** The number of rows on a page; 50 if omitted. */
@@ -182,5 +194,8 @@ export const defineList = <Row, Parent = undefined>(list: List<Row, Parent>): Li
 
 export const canExportList = ({exports}: List, {ability, actor}: Pick<Caller, 'ability' | 'actor'>): boolean =>
   typeof exports === 'boolean' ? exports : (exports.allows?.(ability, actor) ?? true)
+
+export const isListReported = (list: List, {ability, actor}: Pick<Caller, 'ability' | 'actor'>): boolean =>
+  list.area !== undefined && list.allows(ability, actor) && (list.offers?.(ability, actor) ?? true)
 
 export const withoutEmpty = <T>(entries: Optional<T> = []): T[] => entries.filter((entry): entry is T => Boolean(entry))

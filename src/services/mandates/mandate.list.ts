@@ -73,11 +73,14 @@ export const mandateList = defineList<MandateRow>({
   isGrouped: true,
   exports: true,
   area: 'office',
+  coverage: {wholeFor: ['governor', 'deputy-governor', 'front-office'], note: 'list.covers.readable'},
   reports: [
     {
       title: 'mandate.reports.inForce',
       query: {'is.state': 'in-force', sort: 'toDay'},
       keywords: 'มอบอำนาจ รักษาราชการแทน ปฏิบัติราชการแทน ใกล้สิ้นสุด หมดอายุ delegation acting expire',
+      // Anybody else reads only the orders that name him.
+      allows: (ability) => canSome(ability, 'record', 'Mandate') || canSome(ability, 'confirm', 'Mandate'),
     },
   ],
   async open(request) {

@@ -1,6 +1,6 @@
 import {type Caller, type Deps, listEnabledModules} from '#core'
 import {Refusal} from '#lib'
-import {buildListRequest, type List, openListView, readyReportPath, reportsPath} from '#services/lists'
+import {buildListRequest, isListReported, type List, openListView, readyReportPath, reportsPath} from '#services/lists'
 import type {SearchablePage} from '#services/search'
 import type {Lang} from '#thai'
 import {parseQueryParams} from '#web'
@@ -8,7 +8,7 @@ import {parseQueryParams} from '#web'
 /** Loads the lists that the page of reports offers to a reader. */
 export async function loadReportedLists(deps: Deps, caller: Pick<Caller, 'ability' | 'actor'>): Promise<List[]> {
   const lists = await Promise.all(listEnabledModules(deps, caller).map((module) => module.lists?.() ?? []))
-  return lists.flat().filter((list) => list.area && list.allows(caller.ability, caller.actor))
+  return lists.flat().filter((list) => isListReported(list, caller))
 }
 
 export const listAllowedReports = (list: List, {ability, actor}: Pick<Caller, 'ability' | 'actor'>) =>

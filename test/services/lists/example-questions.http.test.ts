@@ -1,10 +1,11 @@
 // The questions that every list of the example province answers.
 import test, {type ExecutionContext} from 'ava'
-import {translator} from '#core'
+import {hasOfficeRole, translator} from '#core'
 import {loadDemoCallerByUsername} from '#example/acting.ts'
+import {demoPeople} from '#example/people.ts'
 import {procedureLibraryPath} from '#modules/audit/fieldwork/programme/procedure-template.ts'
 import {rankedPositionLevels, salaryCeiling} from '#modules/personnel/position/position-level.ts'
-import {buildListRequest} from '#services/lists'
+import {buildListRequest, isListReported, type List, openListView} from '#services/lists'
 import {withQuery} from '#web'
 import {type Client, serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
@@ -18,12 +19,12 @@ type Field = {name: string; blank: string | null; options: {value: string}[]}
 
 const readPage = async (client: Client, href: string) => (await client.getJson(href)).json()
 
-async function* openEveryList(t: ExecutionContext) {
+async function* openEveryList(t: ExecutionContext, isWanted = (list: List): unknown => list.area) {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const open = createListOpener(deps, await serve(t, deps))
   for (const module of modulesWithLists)
     for (const list of (await module.lists?.()) ?? []) {
-      const opened = list.area ? await open(list) : null
+      const opened = isWanted(list) ? await open(list) : null
       if (opened?.hasRows) yield {...opened, deps}
     }
 }
@@ -42,6 +43,76 @@ test('every date column of every list takes a range', async (t) => {
       const parts = (await count({'date.to': '30/9/2569'})) + (await count({'date.from': '2026-10-01'}))
       t.is(parts, await count({'date.from': '1900-01-01'}), `${path} ${column}`)
     }
+  }
+})
+
+test('no default of a list answers a question about a date with a false zero, or with only one year', async (t) => {
+  const faults: string[] = []
+  for await (const {client, path} of openEveryList(t, ({isGrouped}) => isGrouped)) {
+    const fields = await readFilterFields(client, path)
+    const hasAll = ({options}: Field) => options?.some(({value}) => value === 'all')
+    const years: Link[] = (await readPage(client, path)).years ?? []
+    const parameters = new Set(fields.filter(hasAll).map(({name}) => name))
+    if (years.some(({href}) => href.includes('year=all'))) parameters.add('year')
+    const count = async (query: Record<string, string>) => (await readPage(client, withQuery(path, query))).total
+    for (const {value: column} of fields.find(({name}) => name === 'date.column')?.options ?? [])
+      for (const parameter of parameters) {
+        const range = {[`from.${column}`]: '1900-01-01'}
+        const [usual, all] = [await count(range), await count({...range, [parameter]: 'all'})]
+        if (['year', 'round'].includes(parameter) ? usual !== all : usual === 0 && all > 0)
+          faults.push(`${path} ${column}: ${usual} of ${all} without ${parameter}=all`)
+      }
+  }
+  t.deepEqual(faults, [])
+})
+
+test('a table by the date of closing counts the records that a list of open ones leaves out', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  for (const [account, href, all] of [
+    ['chief-auditor', '/audit/requests?countBy=deliveredOn', 'show=all'],
+    ['hr-head', '/personnel/certificates?countBy=issuedOn:month', 'state=all'],
+    ['hr-head', '/integrity/complaints?countBy=closedOn', 'state=all'],
+    ['centre-head', '/damrongtham/links?countBy=agency&measure=avg:daysToAnswer', 'show=all'],
+  ] as const) {
+    const client = await signedInClient(deps, nobody, account)
+    t.is((await readPage(client, href)).total, (await readPage(client, `${href}&${all}`)).total, href)
+  }
+})
+
+test('a reader who has fewer rows of a list than another is told so, and is not told that there are none', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const callers = await Array.fromAsync(demoPeople, ({account}) => loadDemoCallerByUsername(deps, account))
+  const lists = (await Array.fromAsync(modulesWithLists, (module) => module.lists?.() ?? [])).flat()
+  const faults: string[] = []
+  for (const list of lists) {
+    const readers = callers.filter((caller) => hasOfficeRole(caller.actor) && isListReported(list, caller))
+    const seen = await Array.fromAsync(readers, async (caller) => {
+      const request = buildListRequest(deps, caller, {query: {}, lang: 'th', purpose: 'page'})
+      const {source} = await openListView(list, request, list.path)
+      return {source, name: caller.actor.name, count: (await source.readAll?.([]))?.length ?? 0}
+    })
+    const most = Math.max(...seen.map(({count}) => count))
+    for (const {source, name, count} of seen.filter((it) => it.count < most)) {
+      const empty = count === 0 && (await source.page?.({rows: [], total: 0, isPlain: true}))?.empty
+      if (!/เฉพาะ.*ท่าน/.test(String(source.notes)) || (empty && !`${empty.why} ${empty.todo}`.includes('ท่าน')))
+        faults.push(`${list.path} ${name}: ${count} of ${most}`)
+    }
+  }
+  t.deepEqual(faults, [])
+})
+
+test('the page of reports offers nothing that would cover only the reader himself', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  for (const [account, withheld] of [
+    ['governor', /decision\.reports\.waiting/],
+    ['hr-head', /mandate\.reports\.inForce/],
+    ['chief-auditor', /agreement\.reports|retirements|contracts|probations/],
+  ] as const) {
+    const page = JSON.stringify(await readPage(await signedInClient(deps, nobody, account), '/reports'))
+    t.regex(page, /\.reports\./, account)
+    t.notRegex(page, withheld, account)
   }
 })
 

@@ -65,6 +65,7 @@ export const attendanceList = defineList<AttendanceRow>({
   isGrouped: true,
   exports: true,
   area: 'committees',
+  coverage: {wholeFor: ['committee-secretary'], note: 'list.covers.committees'},
   reports: [
     {title: 'memberAttendance.reports.byMember', query: inThisFiscalYear({countBy: 'member,presence'}), keywords},
     {

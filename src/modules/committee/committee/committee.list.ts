@@ -56,9 +56,14 @@ export const committeeList = defineList<Row>({
   // A fact-finding committee is often named after the accused.
   exports: false,
   area: 'committees',
+  coverage: {wholeFor: ['governor', 'hr-head', 'committee-secretary'], note: 'list.covers.readable'},
+  liftedDefaults: {closed: ['closedOn']},
   open(request) {
     const {deps, ability, query, today, lang, t} = request
-    const {kind = null, closed = false} = readFilters(query, {kind: choiceFilter(committeeKinds), closed: flagFilter})
+    const {kind = null, closed = false} = readFilters(query, {
+      kind: choiceFilter(committeeKinds),
+      closed: (text) => (text === 'all' ? text : flagFilter(text)),
+    })
     const text = query.q?.trim().slice(0, 200) ?? ''
     const canEdit = canSome(ability, 'edit', 'Committee')
     return {
@@ -74,9 +79,21 @@ export const committeeList = defineList<Row>({
           label: 'committee.kind',
           options: committeeKinds.map((value) => ({value, label: committeeKindName(value, lang)})),
         },
+        {
+          name: 'closed',
+          label: 'committee.list.shown',
+          options: [
+            {value: 'yes', label: t('committee.list.closed')},
+            {value: 'all', label: t('list.all')},
+          ],
+          blank: 'committee.list.open',
+        },
       ],
       page: ({total}) => ({
-        lead: t(closed ? 'committee.list.closedLead' : 'committee.list.lead', {count: total ?? 0}),
+        lead:
+          closed === 'all'
+            ? null
+            : t(closed ? 'committee.list.closedLead' : 'committee.list.lead', {count: total ?? 0}),
         add: canEdit && {label: t('committee.form.new.title'), href: `${committeesPath}/new`},
         tabs: [false, true].map((isClosed) => ({
           label: t(isClosed ? 'committee.list.closed' : 'committee.list.open'),

@@ -23,7 +23,7 @@ export const committees = entity('committee', {
   unlogged: ['closedReason'],
 })
 
-export type CommitteeFilter = {kind: string | null; closed: boolean; text: string}
+export type CommitteeFilter = {kind: string | null; closed: boolean | 'all'; text: string}
 
 /** The committees that the reader may see, by name. An office has a few dozen at most. */
 export async function visibleCommittees(
@@ -31,7 +31,8 @@ export async function visibleCommittees(
   ability: Ability,
   {kind, closed, text}: CommitteeFilter,
 ): Promise<CommitteeTable[]> {
-  let query = committees.all(db, ability).where('closedOn', closed ? 'is not' : 'is', null)
+  let query = committees.all(db, ability)
+  if (closed !== 'all') query = query.where('closedOn', closed ? 'is not' : 'is', null)
   if (kind !== null) query = query.where('kind', '=', kind)
   if (text !== '') query = query.where(({ref}) => columnMatchesSearch(ref('committee.name'), text))
   return query.orderBy('name').orderBy('id').execute()

@@ -117,6 +117,7 @@ export const meetingList = defineList<MeetingListRow>({
   exports: true,
   pageSize: 30,
   area: 'committees',
+  coverage: {wholeFor: ['committee-secretary'], note: 'list.covers.committees'},
   reports: [
     {
       title: 'meeting.reports.byQuarter',

@@ -84,6 +84,7 @@ export const oversightProjectList = defineList<Row, CommitteeTable>({
   isGrouped: true,
   exports: true,
   view: 'committee/oversight/plan',
+  liftedDefaults: {year: 'dates'},
   async open(request, committee) {
     const {deps, ability, query, today, t} = request
     const isAllYears = query.year === 'all'
@@ -113,7 +114,7 @@ export const oversightProjectList = defineList<Row, CommitteeTable>({
       shown: ['name', 'agency', 'budgetSource', 'budget', 'visits', 'lastVisitedOn', 'work'],
       readAll: () => rows,
       href: ({id}) => projectPath(id),
-      notes: query.countBy && !isAllYears ? [t('list.ofYear', {year})] : [],
+      ...(!isAllYears && {title: `${t('oversight.title')} ${t('list.ofYear', {year})}`}),
       page: async () => ({
         above: committeeCrumbs(committee, t),
         lead: isAllYears

@@ -64,6 +64,7 @@ export const resolutionList = defineList<ResolutionRow>({
   isGrouped: true,
   exports: true,
   area: 'committees',
+  coverage: {wholeFor: ['committee-secretary'], note: 'list.covers.committees'},
   reports: [
     {
       title: 'resolutions.reports.byOutcome',

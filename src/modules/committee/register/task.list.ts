@@ -6,7 +6,6 @@ import {
   type ListColumn,
   type ListQuery,
   type ListRequest,
-  listFilteredColumnNames,
   notApplicable,
   translatedCodes,
 } from '#services/lists'
@@ -95,6 +94,8 @@ export const resolutionTaskList = defineList<Row>({
   isGrouped: true,
   exports: true,
   area: 'committees',
+  coverage: {wholeFor: ['committee-secretary'], note: 'list.covers.committees'},
+  liftedDefaults: {show: ['doneOn', 'timeliness']},
   reports: [
     {
       title: 'resolutions.reports.notCarriedOut',
@@ -109,11 +110,7 @@ export const resolutionTaskList = defineList<Row>({
   ],
   async open(request) {
     const {deps, ability, query, today, t} = request
-    // A filter by completion would find nothing among the open tasks.
-    const needsDone =
-      query['is.state'] === 'done' ||
-      listFilteredColumnNames(query).some((name) => ['doneOn', 'timeliness'].includes(name))
-    const implied: ListQuery = needsDone && !query.show ? {show: 'all'} : {}
+    const implied: ListQuery = query['is.state'] === 'done' && !query.show ? {show: 'all'} : {}
     const {show = 'open'} = readFilters({...query, ...implied}, {show: choiceFilter(scopes)})
     const link = (label: string, parameters: Record<string, string>) => ({
       label: t(label),

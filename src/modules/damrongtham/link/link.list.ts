@@ -1,15 +1,7 @@
 // The list of the referrals that the user may open. An agency has only those that were sent to it.
 import {type Ability, canSome} from '#core'
 import {type UnitDirectory, unitColumn, unitDirectory} from '#modules/personnel'
-import {
-  defineList,
-  hasColumnRange,
-  type ListColumn,
-  type ListQuery,
-  type ListRequest,
-  notApplicable,
-  translatedCodes,
-} from '#services/lists'
+import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
 import {daysBetween} from '#thai'
 import {buildTranslatedOptions, withQuery} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
@@ -86,6 +78,7 @@ export const referralList = defineList<ListedReferral>({
   isGrouped: true,
   exports: false,
   area: 'complaints',
+  liftedDefaults: {show: ['receivedOn', 'reportedOn', 'daysToAnswer']},
   reports: [
     {title: 'link.reports.overdue', query: {countBy: 'agency,daysOverdue:band'}, keywords, allows: isInsideOffice},
     {
@@ -100,14 +93,10 @@ export const referralList = defineList<ListedReferral>({
     const isInside = isInsideOffice(ability)
     const offered = isInside ? referralListFilters : agencyFilters
     const directory = await unitDirectory(deps.db)
-    const implied: ListQuery = !query.show && hasColumnRange(query, ['reportedOn', 'daysToAnswer']) ? {show: 'all'} : {}
-    const {show: shelf = 'sent', agency = null} = readFilters(
-      {...query, ...implied},
-      {
-        show: choiceFilter(offered),
-        agency: (id) => (isInside && directory.has(id) ? id : undefined),
-      },
-    )
+    const {show: shelf = 'sent', agency = null} = readFilters(query, {
+      show: choiceFilter(offered),
+      agency: (id) => (isInside && directory.has(id) ? id : undefined),
+    })
     const read = (range?: {offset: number; limit: number}) =>
       listFilteredReferrals(deps.db, ability, {shelf, agencyId: agency, range}, today)
     const listAgencies = () =>
@@ -117,7 +106,7 @@ export const referralList = defineList<ListedReferral>({
     return {
       columns: buildColumns(directory, request),
       shown: ['title', 'letter', 'agency', 'sentOn', 'dueOn', 'state'],
-      implied,
+      notes: isInside ? [] : [t('list.covers.units')],
       readAll: () => read(),
       async readPage({from = ''}, limit) {
         const offset = /^\d{1,9}$/.test(from) ? Number(from) : 0
@@ -146,7 +135,7 @@ export const referralList = defineList<ListedReferral>({
           href: withQuery(serviceLinksPath, {show: show === 'sent' ? null : show, agency}),
           current: show === shelf,
         })),
-        empty: {why: t('link.list.none'), todo: isInside ? t('link.list.todo') : null},
+        empty: {why: t(isInside ? 'link.list.none' : 'list.noneReadable'), todo: isInside ? t('link.list.todo') : null},
       }),
     }
   },

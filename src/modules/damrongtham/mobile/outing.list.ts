@@ -1,14 +1,7 @@
 // The list of the mobile unit's outings in a fiscal year, or in all years.
 import {canSome} from '#core'
 import {pluckIds} from '#lib'
-import {
-  defineList,
-  hasColumnRange,
-  type ListColumn,
-  type ListRequest,
-  notApplicable,
-  translatedCodes,
-} from '#services/lists'
+import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {loadPriorYearBacklogCard} from '#web'
 import {readYearFilter} from '#web/fields'
@@ -68,11 +61,11 @@ export const outingList = defineList<ListedOuting>({
   exports: true,
   view: 'damrongtham/mobile/index',
   area: 'complaints',
+  liftedDefaults: {year: 'dates'},
   async open(request) {
     const {deps, ability, query, today, t} = request
     const {db} = deps
-    const isDated = !query.year && hasColumnRange(query, ['onDay'])
-    const year = isDated || query.year === 'all' ? null : (readYearFilter(query) ?? fiscalYearOf(today))
+    const year = query.year === 'all' ? null : (readYearFilter(query) ?? fiscalYearOf(today))
     const all = await (year === null
       ? outings.all(db, ability).orderBy('onDay').orderBy('id').execute()
       : listFiscalYearOutings(db, ability, year))
@@ -83,7 +76,6 @@ export const outingList = defineList<ListedOuting>({
     return {
       ...(year !== null && {title: t('outing.year', {year})}),
       columns: buildColumns(request),
-      ...(isDated && {implied: {year: 'all'}}),
       readAll: () => all.map((outing) => ({...outing, matters: byOuting.get(outing.id)?.length ?? 0})),
       href: ({id}) => outingPath(id),
       uncounted: {column: 'state', label: t('outing.uncounted'), test: ({state}) => state === 'cancelled'},

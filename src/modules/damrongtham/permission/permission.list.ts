@@ -1,15 +1,7 @@
 // The lists of permit applications and of citizens' manuals.
 import {canSome} from '#core'
 import {idPattern} from '#lib'
-import {
-  defineList,
-  hasColumnRange,
-  type ListColumn,
-  type ListQuery,
-  type ListRequest,
-  notApplicable,
-  translatedCodes,
-} from '#services/lists'
+import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
 import {daysBetween, sortInThaiOrder} from '#thai'
 import {buildTranslatedOptions} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
@@ -70,15 +62,14 @@ export const permitRequestList = defineList<ListedPermitRequest>({
   isGrouped: true,
   exports: false,
   area: 'complaints',
+  liftedDefaults: {show: ['decidedOn', 'daysToDecide']},
   open(request) {
     const {deps, ability, query, t} = request
-    const implied: ListQuery = !query.show && hasColumnRange(query, ['decidedOn', 'daysToDecide']) ? {show: 'all'} : {}
-    const shelf = readFilters({...query, ...implied}, {show: choiceFilter(shelves)}).show ?? 'open'
+    const shelf = readFilters(query, {show: choiceFilter(shelves)}).show ?? 'open'
     const requests = selectListedPermitRequests(deps.db, ability, shelf)
     return {
       columns: buildRequestColumns(request),
       shown: ['name', 'permit', 'receivedOn', 'dueOn', 'state'],
-      implied,
       readAll: () => requests.execute(),
       async readPage({before = ''}, limit) {
         const rest = idPattern.test(before) ? requests.where('permissionRequest.id', '<', before) : requests

@@ -1,6 +1,6 @@
 // The royal decorations in the personnel files, with a row for each award.
 import {canSome} from '#core'
-import {decorationNames} from '#modules/personnel'
+import {decorationNames, personnelCoverage} from '#modules/personnel'
 import {defineList, notApplicable} from '#services/lists'
 import type {FileEntry} from '../file-entries.store.ts'
 import {canListFileEntries, detailColumn, fileEntryExports, openFileEntries} from '../file-entries.ts'
@@ -15,6 +15,7 @@ export const awardedDecorationList = defineList<FileEntry>({
   isGrouped: true,
   exports: fileEntryExports,
   area: 'people',
+  coverage: personnelCoverage,
   reports: [
     {title: 'decoration.reports.byClass', query: {countBy: 'decoration'}, keywords},
     {

@@ -61,6 +61,7 @@ export const individualPlanList = defineList<Row>({
   exports: false,
   view: 'development/plan/list',
   area: 'people',
+  coverage: {wholeFor: ['governor', 'hr-head', 'hr-officer'], note: 'list.covers.readable'},
   async open(request) {
     const {deps, ability, query, today, t} = request
     const {db} = deps
@@ -71,6 +72,7 @@ export const individualPlanList = defineList<Row>({
     const count = await countDeletedInYear(db, individualPlanSubject, unitId, fiscalYear)
     const deleted = count > 0 ? t('disposal.uncounted', {count}) : null
     return {
+      title: `${t('individualPlan.one')} ${t('list.ofYear', {year: fiscalYear})}`,
       columns: [
         {...nameColumn<Row>(t), label: t('individualPlan.field.official'), width: 'wide'},
         agencyColumn<Row>(await unitDirectory(db, day), (row) => row.unitOnDay, t),

@@ -7,7 +7,6 @@ import {countDeletedInYear, findFirstYearWithDeletions} from '#services/disposal
 import {
   buildListExportEvent,
   defineList,
-  hasColumnRange,
   type ListColumn,
   type ListRequest,
   notApplicable,
@@ -70,6 +69,8 @@ export const giftList = defineList<GiftTable>({
   isGrouped: true,
   exports: true,
   area: 'complaints',
+  coverage: {wholeFor: ['governor', 'hr-head', 'hr-officer'], note: 'list.covers.readable'},
+  liftedDefaults: {year: 'dates'},
   reports: [
     {
       title: 'gift.reports.byOutcome',
@@ -83,8 +84,7 @@ export const giftList = defineList<GiftTable>({
     const {deps, ability, query, purpose, today, t} = request
     const {db} = deps
     const thisYear = fiscalYearOf(today)
-    const isDated = !query.year && hasColumnRange(query, ['receivedOn', 'reportedOn', 'decidedOn', 'settledOn'])
-    const chosen = isDated || query.year === 'all' ? 'all' : readYearFilter(query)
+    const chosen = query.year === 'all' ? 'all' : readYearFilter(query)
     const year = chosen ?? thisYear
     const years = await listGiftYears(request)
     const unitId = await findRootUnitId(db)
@@ -94,7 +94,6 @@ export const giftList = defineList<GiftTable>({
     return {
       columns: buildColumns(await unitDirectory(db), request),
       shown: ['name', 'reporter', 'giver', 'receivedOn', 'amount', 'state'],
-      ...(isDated && {implied: {year: 'all'}}),
       readAll: () => listVisibleGifts(db, ability, {year, withOpen: chosen === undefined}),
       href: ({id}) => giftPath(id),
       filters: () => [

@@ -15,8 +15,8 @@ import {toPoints} from '../decimal.ts'
 import {agreementFrameworks, agreementLevels, frameworkName, scoringScales} from '../framework/framework.ts'
 import {
   buildListedYearLinks,
+  canReadOfficeAgreements,
   fiscalYearColumn,
-  hasRole,
   pointsColumn,
   readInIdOrder,
   readListedYear,
@@ -161,13 +161,15 @@ export const agreementList = defineList<ListedAgreement>({
   exports: true,
   view: 'performance/agreement/list',
   area: 'performance',
+  offers: canReadOfficeAgreements,
+  coverage: {wholeFor: ['hr-head', 'hr-officer'], note: 'list.covers.readable'},
+  liftedDefaults: {year: 'dates'},
   reports: [
-    {title: 'agreement.reports.scores', query: scoresByAgency, keywords, allows: hasRole},
+    {title: 'agreement.reports.scores', query: scoresByAgency, keywords},
     {
       title: 'agreement.reports.lastYearScores',
       query: (today) => ({year: String(fiscalYearOf(today) - 1), ...scoresByAgency}),
       keywords,
-      allows: hasRole,
     },
   ],
   async open(request) {
@@ -175,7 +177,7 @@ export const agreementList = defineList<ListedAgreement>({
     const fiscalYear = readListedYear(request)
     const {framework = null, state = null} = readFilters(query, {
       framework: choiceFilter(frameworks),
-      state: choiceFilter(agreementFilterStates),
+      state: choiceFilter([...agreementFilterStates, 'all']),
     })
     const filter = {fiscalYear, framework, state, text: query.q?.trim().slice(0, 100) ?? ''}
     const {readAll, readPage} = readInIdOrder((after, most) =>
@@ -183,6 +185,7 @@ export const agreementList = defineList<ListedAgreement>({
     )
     const directory = await unitDirectory(deps.db, fiscalYear ? fiscalYearEnd(fiscalYear) : endOfTime)
     return {
+      ...(fiscalYear && {title: `${t('agreement.many')} ${t('list.ofYear', {year: fiscalYear})}`}),
       columns: buildColumns(directory, request),
       shown: ['name', ...(fiscalYear ? [] : ['fiscalYear']), 'framework', 'state', 'signedOn', 'score'],
       readAll: async (names) => (names.includes('score') ? withScores(request, await readAll()) : readAll()),
@@ -202,15 +205,15 @@ export const agreementList = defineList<ListedAgreement>({
         {
           name: 'state',
           label: 'agreement.field.state',
-          options: buildTranslatedOptions(agreementFilterStates, 'agreement.state', t),
+          options: [
+            ...buildTranslatedOptions(agreementFilterStates, 'agreement.state', t),
+            {value: 'all', label: t('list.all')},
+          ],
           blank: 'agreement.list.notCancelled',
         },
       ],
       uncounted: {column: 'state', label: t('agreement.list.uncounted'), test: (row) => !isAgreementInForce(row)},
-      notes: [
-        ...(query.countBy && fiscalYear ? [t('list.ofYear', {year: fiscalYear})] : []),
-        ...(query.measure ? [t('agreement.list.mixedScales')] : []),
-      ],
+      notes: query.measure ? [t('agreement.list.mixedScales')] : [],
       page: ({total, isPlain}) => loadPageParts(request, filter, total, isPlain),
       ...(purpose === 'export' && {
         exportEventOf: await buildListExportEvent(deps.db, 'performance.agreements.list-exported'),

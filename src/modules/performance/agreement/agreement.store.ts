@@ -74,7 +74,7 @@ export type AgreementFilter = {
   /** Null stands for all years. */
   fiscalYear: number | null
   framework: string | null
-  state: AgreementState | null
+  state: AgreementState | 'all' | null
   text: string
 }
 
@@ -86,7 +86,8 @@ const selectFilteredAgreements = (
   let query = selectAgreementsWithUnitName(db).where(visible(ability, 'read', 'Agreement', 'agreement'))
   if (fiscalYear) query = query.where('agreement.fiscalYear', '=', fiscalYear)
   if (framework) query = query.where('agreement.framework', '=', framework)
-  query = state ? query.where('agreement.state', '=', state) : query.where('agreement.state', '<>', 'cancelled')
+  if (state !== 'all')
+    query = state ? query.where('agreement.state', '=', state) : query.where('agreement.state', '<>', 'cancelled')
   if (!text) return query
   return query.where((where) =>
     where.or([

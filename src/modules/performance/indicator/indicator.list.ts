@@ -1,6 +1,6 @@
 // The indicators of the offices' agreements with their latest results, and the indicators that the reader answers for.
 import {canSome} from '#core'
-import {agencyColumn, type UnitDirectory, unitDirectory} from '#modules/personnel'
+import {agencyColumn, personnelCoverage, type UnitDirectory, unitDirectory} from '#modules/personnel'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
 import {endOfTime, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {choiceFilter, readFilters} from '#web/fields'
@@ -14,7 +14,13 @@ import type {DashboardAgreementRow} from '../dashboard/year.store.ts'
 import {buildAgreementYearTabs, officeIndicatorsPath} from '../dashboard/year-context.ts'
 import {toPoints} from '../decimal.ts'
 import {agreementLevels, scoringScales} from '../framework/framework.ts'
-import {buildListedYearLinks, fiscalYearColumn, hasRole, pointsColumn, readListedYear} from '../list-parts.ts'
+import {
+  buildListedYearLinks,
+  canReadOfficeAgreements,
+  fiscalYearColumn,
+  pointsColumn,
+  readListedYear,
+} from '../list-parts.ts'
 import {listOwnedIndicators} from './indicator.store.ts'
 import {fullYearPeriod} from './measurement.ts'
 import {indicatorPath, indicatorsPath} from './result.ts'
@@ -113,9 +119,11 @@ export const officeIndicatorList = defineList<Row>({
   isGrouped: true,
   exports: true,
   area: 'performance',
+  offers: canReadOfficeAgreements,
+  coverage: personnelCoverage,
   reports: [
-    {title: 'agreement.reports.weakIndicators', query: {show: 'weak'}, keywords, allows: hasRole},
-    {title: 'agreement.reports.indicatorsByAgency', query: {countBy: 'agency,standing'}, keywords, allows: hasRole},
+    {title: 'agreement.reports.weakIndicators', query: {show: 'weak'}, keywords},
+    {title: 'agreement.reports.indicatorsByAgency', query: {countBy: 'agency,standing'}, keywords},
   ],
   async open(request) {
     const {deps, ability, query, today, t} = request
@@ -123,6 +131,7 @@ export const officeIndicatorList = defineList<Row>({
     const {show = null} = readFilters(query, {show: choiceFilter(['weak'])})
     const years = await listAgreementYears(deps.db, ability)
     return {
+      ...(year && {title: `${t('agreement.indicatorList.title')} ${t('list.ofYear', {year})}`}),
       columns: buildOfficeColumns(await unitDirectory(deps.db, year ? fiscalYearEnd(year) : endOfTime), request),
       shown: [
         ...['name', 'maker', ...(year ? [] : ['fiscalYear'])],
@@ -147,10 +156,7 @@ export const officeIndicatorList = defineList<Row>({
           options: [{value: 'weak', label: t('agreement.indicatorList.weak')}],
         },
       ],
-      notes: [
-        ...(query.countBy && year ? [t('list.ofYear', {year})] : []),
-        ...(query.measure === 'avg:score' ? [t('agreement.list.mixedScales')] : []),
-      ],
+      notes: query.measure === 'avg:score' ? [t('agreement.list.mixedScales')] : [],
       page: () => ({
         lead: t('agreement.indicatorList.lead'),
         tabs: buildAgreementYearTabs('indicators', {...request, year: year ?? fiscalYearOf(today)}).tabs,

@@ -19,6 +19,8 @@ export const certificateList = defineList<CertificateRow>({
   isGrouped: true,
   exports: false,
   area: 'people',
+  coverage: {wholeFor: ['hr-head', 'hr-officer'], note: 'list.covers.readable'},
+  liftedDefaults: {state: ['issuedOn']},
   async open({deps: {db}, ability, query, lang, t}) {
     const {state = 'waiting'} = readFilters(query, {state: choiceFilter([...states, 'all'])})
     const read = (before: string | null, most: number) =>

@@ -14,7 +14,7 @@ import {withQuery} from '#web'
 import {decodeDateCursor, encodeDateCursor} from '../date-cursor.ts'
 import {loadContractEntries} from '../entry/entry.store.ts'
 import type {PersonnelEntry} from '../entry/entry.ts'
-import {agencyColumn, nameColumn, pendingOrderColumn} from '../list-columns.ts'
+import {agencyColumn, nameColumn, pendingOrderColumn, personnelCoverage} from '../list-columns.ts'
 import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
@@ -91,12 +91,13 @@ export const contractList = defineList<Row>({
   isGrouped: true,
   exports: {allows: (ability) => canSome(ability, 'export', 'Official')},
   area: 'people',
+  offers: (ability) => canReadRosterColumn(ability, 'service'),
+  coverage: personnelCoverage,
   reports: [
     {
       title: 'personnel.contract.report',
       query: {tab: 'due'},
       keywords: 'ต่อสัญญา หมดสัญญา renewal expiring',
-      allows: (ability) => canReadRosterColumn(ability, 'service'),
     },
   ],
   async open(request) {

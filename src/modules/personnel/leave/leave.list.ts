@@ -5,7 +5,7 @@ import {defineList, type ListColumn, type ListQuery, notApplicable, translatedCo
 import {addDays, type Day, fiscalYearOf, readThaiDate} from '#thai'
 import {buildTranslatedOptions, toFiscalYearOptions} from '#web'
 import {choiceFilter, idFilter, readFilters, yearFilter} from '#web/fields'
-import {agencyColumn, nameColumn} from '../list-columns.ts'
+import {agencyColumn, nameColumn, personnelCoverage} from '../list-columns.ts'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
@@ -94,6 +94,7 @@ export const leaveList = defineList<Row>({
   // The forms say who was ill when, so only those who may take the register away get them as a file.
   exports: {allows: (ability) => canSome(ability, 'export', 'Official')},
   area: 'people',
+  coverage: personnelCoverage,
   reports: [
     {
       title: 'leave.reports.byKindAndMonth',

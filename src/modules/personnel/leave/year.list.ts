@@ -6,6 +6,7 @@ import {defineList, hiddenValue, type ListColumn, notApplicable, type Report} fr
 import {type Day, fiscalYearOf} from '#thai'
 import {withQuery} from '#web'
 import {readYearFilter} from '#web/fields'
+import {personnelCoverage} from '../list-columns.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {loadLeaveLaw} from './law.ts'
 import {getFiscalYearDateRange, leavesPath, leaveYearPath, officialLeavePath} from './leave.ts'
@@ -120,6 +121,7 @@ export const leaveYearList = defineList<Row>({
   isGrouped: true,
   exports: true,
   area: 'people',
+  coverage: personnelCoverage,
   reports: [
     byAgency('leave.reports.daysThisYear', 'total', false, leaveKeywords),
     byAgency('leave.reports.daysLastYear', 'total', true, leaveKeywords),

@@ -4,7 +4,7 @@ import {defineList, type ListColumn, type ListRequest, notApplicable, translated
 import {fullName} from '#thai'
 import {choiceFilter, readFilters} from '#web/fields'
 import {exportMovementsJob} from '../abilities.ts'
-import {agencyColumn, rankedLevelNames} from '../list-columns.ts'
+import {agencyColumn, personnelCoverage, rankedLevelNames} from '../list-columns.ts'
 import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
 import {listUnitAndSubunitIds, resolveOfficialScope} from '../official/list/list.ts'
 import {civilServant, formatPositionLevel, officialPath, officialsPath, personnelTypes} from '../official/official.ts'
@@ -76,6 +76,7 @@ export const movementList = defineList<Movement>({
   isGrouped: true,
   exports: {allows: (ability) => canSome(ability, 'export', 'Official'), job: exportMovementsJob},
   area: 'people',
+  coverage: personnelCoverage,
   reports: [
     {
       title: 'movement.reports.thisYear',
@@ -95,7 +96,7 @@ export const movementList = defineList<Movement>({
   ],
   async open(request) {
     const {deps, ability, query, today, purpose, t} = request
-    const {moves} = readFilters(query, {moves: choiceFilter(['with'])})
+    const {moves} = readFilters(query, {moves: choiceFilter(['all'])})
     const unit = query.unit ?? ''
     const directory = await unitDirectory(deps.db)
     const {units} = resolveOfficialScope(ability, purpose === 'export' ? 'export' : 'read')
@@ -118,7 +119,7 @@ export const movementList = defineList<Movement>({
         {
           name: 'moves',
           label: 'movement.moves.label',
-          options: [{value: 'with', label: t('movement.moves.with')}],
+          options: [{value: 'all', label: t('movement.moves.with')}],
           blank: 'movement.moves.without',
         },
       ],

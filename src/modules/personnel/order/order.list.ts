@@ -165,6 +165,7 @@ export const orderList = defineList<ListedOrder>({
   isGrouped: true,
   exports: true,
   area: 'people',
+  coverage: {wholeFor: ['hr-head', 'hr-officer'], note: 'list.covers.readable'},
   reports: [
     byKindAndQuarter('order.reports.thisYear', 'thisFiscalYear'),
     byKindAndQuarter('order.reports.lastYear', 'lastFiscalYear'),

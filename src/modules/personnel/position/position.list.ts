@@ -12,7 +12,7 @@ import {
 } from '#services/lists'
 import {daysBetween, fullName} from '#thai'
 import {buildTranslatedOptions, toUntranslatedOptions, withQuery} from '#web'
-import {agencyColumn} from '../list-columns.ts'
+import {agencyColumn, personnelCoverage} from '../list-columns.ts'
 import {civilServant, officialPath, personnelTypes} from '../official/official.ts'
 import {createUnitExportEventBuilder, resolveExportUnitId, type UnitDirectory} from '../unit/unit-directory.ts'
 import {buildPositionTabs} from './establishment.page.ts'
@@ -193,6 +193,7 @@ export const positionList = defineList<PositionWithHolders>({
   isGrouped: true,
   exports: true,
   area: 'people',
+  coverage: {...personnelCoverage, wholeFor: [...personnelCoverage.wholeFor, 'chief-auditor', 'auditor']},
   reports: [
     {title: 'position.reports.vacant', query: {state: 'vacant', countBy: 'agency,level'}, keywords: vacancyKeywords},
     {

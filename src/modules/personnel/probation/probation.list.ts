@@ -5,7 +5,7 @@ import {pluckIds} from '#lib'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
 import {type Day, daysBetween, endOfTime, fullName} from '#thai'
 import {withQuery} from '#web'
-import {agencyColumn, nameColumn, pendingOrderColumn, rankedLevelNames} from '../list-columns.ts'
+import {agencyColumn, nameColumn, pendingOrderColumn, personnelCoverage, rankedLevelNames} from '../list-columns.ts'
 import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {formatPositionLevel, officialPath, officialsPath} from '../official/official.ts'
@@ -118,12 +118,13 @@ export const probationList = defineList<Row>({
   exports: {allows: (ability) => canSome(ability, 'export', 'Official')},
   view: 'personnel/official/probations',
   area: 'people',
+  offers: (ability) => canReadRosterColumn(ability, 'service'),
+  coverage: personnelCoverage,
   reports: [
     {
       title: 'personnel.probation.report',
       query: {sort: 'last'},
       keywords: 'ทดลองงาน ครบทดลอง probation ending',
-      allows: (ability) => canReadRosterColumn(ability, 'service'),
     },
   ],
   async open(request) {

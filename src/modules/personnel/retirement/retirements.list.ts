@@ -4,7 +4,7 @@ import {defineList, type ListColumn, type ListQuery, type ListRequest, listFilte
 import {addDays, daysBetween, formatDay, fullName} from '#thai'
 import {buildUnfinishedWorkLinks, loadPriorYearBacklogCard, maxUnfinishedWorkItems, withQuery} from '#web'
 import {decodeDateCursor, encodeDateCursor} from '../date-cursor.ts'
-import {agencyColumn, nameColumn, pendingOrderColumn, rankedLevelNames} from '../list-columns.ts'
+import {agencyColumn, nameColumn, pendingOrderColumn, personnelCoverage, rankedLevelNames} from '../list-columns.ts'
 import {canListMovements, movementsPath} from '../movement/movement.ts'
 import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
@@ -159,12 +159,13 @@ export const retirementList = defineList<Row>({
   exports: {allows: (ability) => canSome(ability, 'export', 'Official')},
   view: 'personnel/official/retirements',
   area: 'people',
+  offers: (ability) => canReadRosterColumn(ability, 'retiresOn'),
+  coverage: personnelCoverage,
   reports: [
     {
       title: 'personnel.retirement.report',
       query: {'in.lastDay': 'next5FiscalYears', countBy: 'agency,year'},
       keywords: 'เกษียณ สืบทอดตำแหน่ง retirees succession',
-      allows: (ability) => canReadRosterColumn(ability, 'retiresOn'),
     },
   ],
   async open(request) {

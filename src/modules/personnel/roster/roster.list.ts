@@ -1,4 +1,5 @@
 // The staff list, which is the most visited page. Its usual page comes from the index of names.
+
 import {canSome} from '#core'
 import {
   applyFilterFormFields,
@@ -14,6 +15,7 @@ import {withQuery} from '#web'
 import {exportRosterJob} from '../abilities.ts'
 import {contractsPath} from '../contract/contract.ts'
 import {importsPath} from '../import/import.ts'
+import {personnelCoverage} from '../list-columns.ts'
 import {canListMovements, movementsPath} from '../movement/movement.ts'
 import {officialFilterToParams, officialListPageSize, parseOfficialListFilter} from '../official/list/list.ts'
 import {asOfDatesToQueryParams, buildAsOfBanner} from '../official/moment/moment.page.ts'
@@ -147,7 +149,7 @@ const report = (title: string, query: Report['query'], keywords: string, ...colu
   title,
   query,
   keywords: `${keywords} สถิติบุคลากร staff statistics`,
-  allows: (ability) => canListOfficials(ability) && columns.every((name) => canReadRosterColumn(ability, name)),
+  allows: (ability) => columns.every((name) => canReadRosterColumn(ability, name)),
 })
 
 export const staffList = defineList<StaffRow>({
@@ -158,6 +160,8 @@ export const staffList = defineList<StaffRow>({
   exports: {allows: (ability) => canSome(ability, 'export', 'Official'), job: exportRosterJob},
   view: 'personnel/official/index',
   area: 'people',
+  offers: canListOfficials,
+  coverage: {...personnelCoverage, wholeFor: [...personnelCoverage.wholeFor, 'chief-auditor', 'auditor']},
   reports: [
     report('roster.reports.headcount', {countBy: 'agency,kind'}, 'กำลังคน อัตรากำลัง ข้าราชการกี่คน headcount'),
     report(

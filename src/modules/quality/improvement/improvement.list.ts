@@ -23,6 +23,7 @@ export const improvementList = defineList<ImprovementActionTable>({
   isGrouped: true,
   exports: true,
   area: 'audit',
+  liftedDefaults: {show: ['doneOn', 'closedOn']},
   reports: [
     {
       title: 'improvement.reports.overdue',

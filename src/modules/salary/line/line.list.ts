@@ -2,7 +2,7 @@
 
 import {canSome, type Translate} from '#core'
 import {appraisedStaffKinds, getAppraisalScheme} from '#modules/performance'
-import {agencyColumn, nameColumn, type UnitDirectory, unitDirectory} from '#modules/personnel'
+import {agencyColumn, nameColumn, personnelCoverage, type UnitDirectory, unitDirectory} from '#modules/personnel'
 import {defineList, type ListColumn, pageByOffset, translatedCodes} from '#services/lists'
 import {formatDay} from '#thai'
 import {choiceFilter, readFilters} from '#web/fields'
@@ -63,6 +63,8 @@ export const salaryIncreaseList = defineList<OrderedLine>({
   isGrouped: true,
   exports: {allows: (ability) => canSome(ability, 'edit', 'SalaryRound')},
   area: 'people',
+  coverage: personnelCoverage,
+  liftedDefaults: {round: 'dates'},
   reports: [
     {
       title: 'salaryLine.reports.cost',

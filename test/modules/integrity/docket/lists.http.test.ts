@@ -22,7 +22,7 @@ test('complaints and cases have separate lists, which show open dockets by defau
     'complaints?year=2569': [old],
     'complaints?year=2570': [open],
     'complaints?from.closedOn=1/1/2560': [old],
-    'complaints?cases=with': [taken, open],
+    'complaints?cases=all': [taken, open],
     'complaints?q=รถหลวง': [open],
     'complaints?after=2026-02-30_x': [open],
   }

@@ -82,9 +82,9 @@ test('a move between agencies is listed on request, and each agency sees only it
   await postOfficialCorrection(hr, id, {unitId: other, postingManner: 'change', postingSince: '1/12/2569'})
   const address = `${movements}?in.servedOn=thisFiscalYear`
   t.deepEqual(await listValues(hr, address), [])
-  t.deepEqual(await listValues(hr, `${address}&moves=with`, 'direction'), ['กมล ออก', 'กมล เข้า'])
+  t.deepEqual(await listValues(hr, `${address}&moves=all`, 'direction'), ['กมล ออก', 'กมล เข้า'])
   const clerk = await as('agency-hr-clerk', own)
-  const page = await json(clerk, `${address}&moves=with`)
+  const page = await json(clerk, `${address}&moves=all`)
   t.like(page, {total: 1, items: [{direction: 'ออก', href: null}]})
   t.is((await downloadWorkbookAsCsv(clerk, page.export.href)).text.match(/กมล/g)?.length, 1)
   t.is((await (await as('unit-head', own)).get(movements)).status, 404)

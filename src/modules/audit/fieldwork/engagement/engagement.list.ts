@@ -105,6 +105,7 @@ export const engagementList = defineList<EngagementListRow>({
   exports: true,
   view: 'audit/engagement/index',
   area: 'audit',
+  liftedDefaults: {year: 'dates'},
   reports: [
     {title: 'engagement.reports.byState', query: {countBy: 'state'}, keywords: 'ความคืบหน้า ความก้าวหน้า แผน progress'},
     {title: 'engagement.reports.byKind', query: {year: 'all', countBy: 'kind,fiscalYear'}, keywords: 'รายปี type'},
@@ -126,19 +127,17 @@ export const engagementList = defineList<EngagementListRow>({
     },
   ],
   async open(request) {
-    const {deps, query, purpose, t} = request
+    const {deps, purpose, t} = request
     const scope = await resolveEngagementList(request)
     const {year, isAllYears} = scope.filter
     return {
       ...(await buildEngagementListSource(request, scope)),
-      // The page of rows names its year in the lead. A table or a workbook has only its title.
-      ...((query.countBy || purpose === 'export') && {
-        title: t(isAllYears ? 'engagement.leadAllYears' : 'engagement.ofYear', {year}),
-      }),
+      title: t(isAllYears ? 'engagement.leadAllYears' : 'engagement.ofYear', {year}),
       shown: usualEngagementColumns,
       href: ({id}) => engagementPath(id),
       filters: () => loadFilters(request, scope),
       uncounted: cancelledEngagements(t),
+      notes: scope.unit ? [] : [t('list.covers.readable')],
       page: ({rows}) => loadPageParts(request, scope, rows),
       ...(purpose === 'export' && {exportEventOf: await buildListExportEvent(deps.db, 'audit.engagements.exported')}),
     }

@@ -58,6 +58,7 @@ export const documentRequestList = defineList<Row>({
   isGrouped: true,
   exports: true,
   area: 'audit',
+  liftedDefaults: {show: ['deliveredOn']},
   async open(request) {
     const {deps, ability, query, t} = request
     const {show} = readFilters(query, {show: choiceFilter(['all'])})

@@ -6,7 +6,6 @@ import {
   defineList,
   type ListColumn,
   type ListRequest,
-  listFilteredColumnNames,
   notApplicable,
   translatedCodes,
 } from '#services/lists'
@@ -104,6 +103,7 @@ export const tortList = defineList<TortSummary>({
   isGrouped: true,
   exports: true,
   area: 'audit',
+  liftedDefaults: {state: ['closedOn']},
   reports: [
     {title: 'tort.reports.open', query: {sort: '-outstanding'}, keywords: 'ชดใช้ ค่าเสียหาย damages liability'},
     {
@@ -115,9 +115,7 @@ export const tortList = defineList<TortSummary>({
   async open(request) {
     const {deps, ability, query, today, purpose, t} = request
     const {state} = readFilters(query, {state: choiceFilter(scopes)})
-    const needsClosed =
-      !state && (listFilteredColumnNames(query).includes('closedOn') || /closedOn/.test(query.countBy ?? ''))
-    const scope = state ?? (needsClosed ? 'all' : 'open')
+    const scope = state ?? 'open'
     const torts = await listTorts(request, scope)
     const units = scope === 'open' ? [] : await listOwnAuditUnits(deps.db, ability, 'read', 'TortCase')
     const late = torts.filter((tort) => getTortState(tort, today) === 'late').length
@@ -135,7 +133,6 @@ export const tortList = defineList<TortSummary>({
       ],
       readAll: () => torts,
       href: ({id}) => tortPath(id),
-      ...(needsClosed && {implied: {state: 'all'}}),
       filters: () => [
         {
           name: 'state',

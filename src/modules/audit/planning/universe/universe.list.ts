@@ -108,8 +108,7 @@ export const universeList = defineList<UniverseRow>({
     }
 
     return {
-      // The page of rows states the year in its lead, which a table and a workbook lack.
-      ...((purpose === 'export' || query.countBy) && {title: t('audit.universe.ofYear', {year})}),
+      title: t('audit.universe.ofYear', {year}),
       sheetName: t('audit.yearSheet', {year}),
       columns: await buildUniverseColumns(request, year, basis),
       shown: ['name', 'agency', 'kind', 'source', 'budget', 'lastAuditedOn', 'risk'],

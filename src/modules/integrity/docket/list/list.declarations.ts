@@ -1,6 +1,6 @@
 // The lists of the complaints and disciplinary cases that the user may read, and the results of a search among them.
 import {unitDirectory} from '#modules/personnel'
-import {defineList, hasColumnRange, type List, type ListQuery, type ListRequest, type OpenedList} from '#services/lists'
+import {defineList, type List, type ListRequest, type OpenedList} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {buildTranslatedOptions, toFiscalYearOptions} from '#web'
 import {complaintsPath, disciplinaryCasesPath, docketPath, docketSubject} from '../docket.ts'
@@ -46,14 +46,13 @@ const defineDocketList = (name: DocketListName, head: Pick<List, 'path' | 'title
     view: docketListView,
     pageSize: docketPageSize,
     area: 'complaints',
+    liftedDefaults: {state: ['closedOn'], ...(name === 'complaints' && {cases: ['caseOn']})},
     async open(request) {
       const {deps, ability, query, today, t} = request
-      const implied: ListQuery = !query.state && hasColumnRange(query, ['closedOn']) ? {state: 'all'} : {}
-      const filter = parseDocketListQuery(name, {...query, ...implied})
+      const filter = parseDocketListQuery(name, query)
       const years = Array.from({length: yearsOffered}, (_, back) => fiscalYearOf(today) - back)
       return {
         ...(await describeDocketRows(request)),
-        implied,
         readAll: () => listAllMatchingDockets(deps.db, ability, filter),
         async readPage({after}, limit) {
           const found = await listDocketsOnPage(deps.db, ability, {...filter, after: parseDocketCursor(after)}, limit)
@@ -71,7 +70,7 @@ const defineDocketList = (name: DocketListName, head: Pick<List, 'path' | 'title
           name === 'complaints' && {
             name: 'cases',
             label: 'dockets.list.cases',
-            options: [{value: 'with', label: t('dockets.list.withCases')}],
+            options: [{value: 'all', label: t('dockets.list.withCases')}],
             blank: 'dockets.list.withoutCases',
           },
         ],
@@ -100,7 +99,7 @@ const defineDocketList = (name: DocketListName, head: Pick<List, 'path' | 'title
   })
 
 const keywords = 'ร้องเรียนเจ้าหน้าที่ วินัย ทุจริต complaint discipline misconduct'
-const allComplaints = {state: 'all', cases: 'with', 'is.kind': 'complaint'}
+const allComplaints = {state: 'all', cases: 'all', 'is.kind': 'complaint'}
 
 export const complaintList = defineDocketList('complaints', {
   path: complaintsPath,

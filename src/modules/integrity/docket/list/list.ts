@@ -30,7 +30,7 @@ export function parseDocketListQuery(list: DocketListName, query: Readonly<Recor
   } = readFilters(query, {
     year: yearFilter,
     state: choiceFilter(docketStateFilters),
-    cases: choiceFilter(list === 'complaints' ? ['with'] : []),
+    cases: choiceFilter(list === 'complaints' ? ['all'] : []),
   })
   return {list: cases ? 'both' : list, q: '', year, state: state ?? (year === null ? 'open' : 'all'), after: null}
 }

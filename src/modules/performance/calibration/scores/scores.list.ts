@@ -106,6 +106,10 @@ export const appraisalScoreList = defineList<Row>({
   isGrouped: true,
   exports: {job: exportScoresJob},
   area: 'performance',
+  coverage: {
+    wholeFor: ['governor', 'deputy-governor', 'hr-head', 'hr-officer', 'committee-secretary', 'committee-member'],
+    note: 'list.covers.units',
+  },
   reports: [
     {
       title: 'calibration.reports.grades',
@@ -142,7 +146,7 @@ export const appraisalScoreList = defineList<Row>({
       return withRoundNames(db, round, await listAppraisalScores(db, visibleScoresCondition(ability, screens), filter))
     }
     return {
-      ...(purpose === 'export' && name && {title: `${t('calibration.scores.title')} ${name}`}),
+      ...(name && {title: `${t('calibration.scores.title')} ${name}`}),
       columns: buildColumns({directory, grades, opinions}, t),
       shown: ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'grade', ...(screening ? ['opinion'] : [])],
       // The imports of scores read this workbook.

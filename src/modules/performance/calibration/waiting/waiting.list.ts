@@ -1,7 +1,7 @@
 // The appraisals that are not finished, each with the step and the person that it waits for.
 import {can} from '#core'
 import {pluckIds} from '#lib'
-import {agencyColumn, type UnitDirectory, unitDirectory} from '#modules/personnel'
+import {agencyColumn, personnelCoverage, type UnitDirectory, unitDirectory} from '#modules/personnel'
 import {officialsWithAccount} from '#services/accounts'
 import {
   defineList,
@@ -124,6 +124,7 @@ export const pendingAppraisalList = defineList<Row>({
   isGrouped: true,
   exports: {job: exportPendingAppraisalsJob},
   area: 'performance',
+  coverage: personnelCoverage,
   reports: [
     {
       title: 'calibration.reports.unfinished',
