@@ -1,5 +1,6 @@
 // The cards of a unit's audits, its findings, the money that it owes, and its overdue replies to the auditors.
-import {can} from '#core'
+
+import {can, canSome} from '#core'
 import {buildOverdueCards, type UnitCardsLoader, type UnitCardsReader, type UnitScope} from '#modules/personnel'
 import {buildNoDataCardIfModuleUnused, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {readListSelection} from '#services/lists'
@@ -10,8 +11,11 @@ import {engagementPath, engagementsPath} from './fieldwork/engagement/engagement
 import type {EngagementListRow} from './fieldwork/engagement/engagement-list.columns.ts'
 import {listUnopenedPlanItems} from './fieldwork/engagement/engagement-list.store.ts'
 import {documentRequestList} from './fieldwork/request/document-request.list.ts'
+import {listAgencyOpenFindings} from './follow-up/auditee/notice.store.ts'
+import {agencyAuditsPath} from './follow-up/auditee/notice.ts'
 import {findingList} from './follow-up/finding/board/board.list.ts'
 import {listInspectableAuditUnitIds} from './follow-up/finding/board/board.store.ts'
+import {tortList} from './follow-up/tort/tort.list.ts'
 import {listOwnAuditUnits} from './own-unit.ts'
 import type {AuditUnit} from './planning/auditor/auditor.store.ts'
 import {listOfficeCoverage} from './planning/coverage/coverage.store.ts'
@@ -60,7 +64,7 @@ async function findLastAudit(
   const day = audit?.day ?? engagement?.details?.fieldworkEndedOn
   if (!day) return null
   return {
-    label: engagement?.title ?? t(`auditCoverage.source.${audit?.source}`),
+    label: engagement?.title ?? t('unitCard.audits.earlier'),
     note: t('unitCard.audits.last', {day}),
     href: engagement ? engagementPath(engagement.id) : withQuery(coveragePath, {'is.agency': unit.id}),
   }
@@ -107,9 +111,22 @@ async function loadAuditCards(scope: UnitScope, reader: UnitCardsReader): Promis
   ]
 }
 
-async function loadFindingCards({selection}: UnitScope, reader: UnitCardsReader): Promise<OverviewCard[]> {
+/** The card for an audited agency's own people. They see only some units, so they are never shown a 0. */
+async function loadAuditeeFindingCards({withInherited}: UnitScope, {deps, ability, t}: UnitCardsReader) {
+  if (!canSome(ability, 'answer', 'Finding')) return []
+  const open = await listAgencyOpenFindings(deps.db, ability, Number.MAX_SAFE_INTEGER)
+  const count = open.filter(({agencyId}) => withInherited.covers(agencyId)).length
+  const heading = {id: 'findings', title: t('unitCard.findings.title'), href: `${agencyAuditsPath}#findings`}
+  const note = {label: t('unitCard.partly'), href: null}
+  return count > 0
+    ? [buildOverviewCard({...heading, figure: formatNumber(count), unit: t('unitCard.findings.unit'), note})]
+    : []
+}
+
+async function loadFindingCards(scope: UnitScope, reader: UnitCardsReader): Promise<OverviewCard[]> {
   const {deps, ability, t} = reader
-  if ((await listInspectableAuditUnitIds(deps.db, ability)).length === 0) return []
+  const {selection} = scope.withInherited
+  if ((await listInspectableAuditUnitIds(deps.db, ability)).length === 0) return loadAuditeeFindingCards(scope, reader)
   const read = (query: Record<string, string>) => readListSelection(findingList, reader, {...query, ...selection})
   const open = await read({})
   const overdue = await read({what: 'overdue'})
@@ -119,6 +136,8 @@ async function loadFindingCards({selection}: UnitScope, reader: UnitCardsReader)
   const heading = {id: 'findings', title: t('unitCard.findings.title'), href: open.href}
   const unrecorded = open.count + owed.count === 0 && (await buildUnrecordedCard(heading, reader))
   if (unrecorded) return [unrecorded]
+  const torts = await readListSelection(tortList, reader, {...selection, measure: 'sum:outstanding'})
+  const damages = torts?.figure?.value
   return [
     buildOverviewCard({
       ...heading,
@@ -132,6 +151,7 @@ async function loadFindingCards({selection}: UnitScope, reader: UnitCardsReader)
       href: owed.href,
       figure: formatBaht(owed.figure?.value ?? 0),
       unit: t('unitCard.owed.unit', {count: owed.count}),
+      note: damages ? {label: t('unitCard.owed.torts', {amount: formatBaht(damages)}), href: torts.href} : null,
     }),
     ...buildOverdueCards(
       {id: 'late-responses', title: t('unitCard.lateResponses.title'), unit: t('unitCard.lateResponses.unit')},
@@ -149,6 +169,6 @@ export const loadUnitCards: UnitCardsLoader = async (scope, reader) => [
       title: reader.t('unitCard.lateDocuments.title'),
       unit: reader.t('unitCard.lateDocuments.unit'),
     },
-    await readListSelection(documentRequestList, reader, {'is.state': 'late', ...scope.selection}),
+    await readListSelection(documentRequestList, reader, {'is.state': 'late', ...scope.withInherited.selection}),
   ),
 ]

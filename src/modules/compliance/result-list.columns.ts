@@ -79,6 +79,9 @@ export async function buildResultColumns(db: Reader, reading: ResultViewContext,
   const {catalogue, lang, t} = reading
   const directory = await unitDirectory(db)
   const {rule, severity, authority} = buildRuleColumns<ListedResult>(reading)
+  // Several subjects can be the same kind of record to a reader, such as a plan and the year that must have one.
+  const firstSubjectOf = new Map<string | undefined, string>()
+  for (const [name, {label}] of catalogue.subjects) firstSubjectOf.getOrInsert(label.th, name)
   const fromRule = (value: (rule: Rule, row: ListedResult) => Value) => (row: ListedResult) => {
     const found = catalogue.rules.get(row.ruleId)
     return found ? value(found, row) : null
@@ -176,7 +179,7 @@ export async function buildResultColumns(db: Reader, reading: ResultViewContext,
     {
       name: 'subject',
       label: t('compliance.subject'),
-      value: (row) => row.subject,
+      value: (row) => firstSubjectOf.get(catalogue.subjects.get(row.subject)?.label.th) ?? row.subject,
       valueLabel: (name) => catalogue.subjects.get(name)?.label[lang] ?? name,
     },
     {

@@ -4,7 +4,7 @@ import {type ListColumn, notApplicable, translatedCodes} from '#services/lists'
 import {formatPositionLevel} from './official/official.ts'
 import {type OrderState, orderPath} from './order/order.ts'
 import {rankedPositionLevels} from './position/position-level.ts'
-import type {UnitDirectory} from './unit/unit-directory.ts'
+import {buildSuccessorLookup, type UnitDirectory} from './unit/unit-directory.ts'
 
 type Named = {firstName: string; surname: string}
 
@@ -28,6 +28,16 @@ const ministryGrouping = (directory: UnitDirectory, t: Translate) => ({
 const unitLabel = (directory: UnitDirectory, t: Translate) => (id: string) =>
   directory.get(id)?.label ?? t('layout.none')
 
+function listSuccessorGroupings(directory: UnitDirectory, t: Translate) {
+  const successors = buildSuccessorLookup(directory)
+  if (!successors) return []
+  const keyLabel = unitLabel(directory, t)
+  return [
+    {name: 'successor', label: t('roster.field.successor'), keyOf: successors.unitOf, keyLabel},
+    {name: 'successorOffice', label: t('roster.field.successorOffice'), keyOf: successors.officeOf, keyLabel},
+  ]
+}
+
 /** A column of the agencies to which the rows' units belong. It can also be grouped by ministry. */
 export const agencyColumn = <Row>(
   directory: UnitDirectory,
@@ -43,7 +53,7 @@ export const agencyColumn = <Row>(
   isSelfExplanatory: true,
 })
 
-/** A column of units, which may be work groups. It can also be grouped by their agency (`office`) and by ministry. */
+/** A column of units, which may be work groups. It can also be grouped by their agency (`office`), by ministry and by successor. */
 export const unitColumn = <Row>(
   directory: UnitDirectory,
   t: Translate,
@@ -61,6 +71,7 @@ export const unitColumn = <Row>(
       keyLabel: unitLabel(directory, t),
     },
     ministryGrouping(directory, t),
+    ...listSuccessorGroupings(directory, t),
   ],
   width: 'wide',
   isSelfExplanatory: true,

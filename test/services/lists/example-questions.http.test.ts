@@ -209,6 +209,14 @@ test('every column of states, levels, severities or penalties in every list has 
   }
 })
 
+test('rule results that are counted by subject repeat no label', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const client = await signedInClient(deps, await serve(t, deps), 'governor')
+  const {summary} = await readPage(client, '/compliance/results?countBy=subject')
+  const shown: string[] = summary.lines.map(({label}: Link) => label)
+  t.deepEqual(shown, [...new Set(shown)])
+})
+
 test('position levels of all types are ranked in the order of their salary ceilings', (t) => {
   const ceilings = rankedPositionLevels.map(([type, level]) => salaryCeiling(type, level, '2026-10-01') ?? Number.NaN)
   t.deepEqual(

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import type {Day} from '#thai'
-import {type ExpectedReports, fiscalYear, tally} from './expected.ts'
+import {type ExpectedReports, fiscalYear, readAgencyLookup, tally} from './expected.ts'
 
 type Db = Deps['db']
 
@@ -102,12 +102,17 @@ export const fieldworkReports: ExpectedReports = {
       const parts = await db
         .selectFrom('engagementAgency as part')
         .innerJoin('engagement', 'engagement.id', 'part.engagementId')
-        .select(['part.agencyId', 'fiscalYear'])
+        .select(['engagement.id', 'part.agencyId', 'fieldworkEndedOn'])
+        .where('kind', '<>', 'consulting')
         .where('isAudited', '=', 1)
         .where('withdrawnOn', 'is', null)
         .where('state', '<>', 'cancelled')
         .execute()
-      return tally(parts, (row) => [row.agencyId, row.fiscalYear])
+      const agencyOf = await readAgencyLookup(db)
+      const visits = parts.flatMap(({id, agencyId, fieldworkEndedOn}) =>
+        fieldworkEndedOn ? `${id} ${agencyOf(agencyId)} ${fiscalYear(fieldworkEndedOn)}` : [],
+      )
+      return tally([...new Set(visits)], (visit) => visit.split(' ').slice(1))
     },
   },
   'engagement.reports.late': {

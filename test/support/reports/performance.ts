@@ -62,12 +62,16 @@ async function calculateAgencyScores(db: Db, year: number) {
     const scored = (await readIndicators(db, id)).filter(({score}) => score !== null)
     const weights = scored.reduce((sum, {weight}) => sum + weight, 0)
     const points = scored.reduce((sum, {weight, score}) => sum + weight * (score ?? 0), 0)
-    const {score} = (await readFinalScore(db, id)) ?? {score: weights ? Math.round(points / weights) : null}
-    rows.push({agency: agencyOf(unitId), scale, score: score === null ? null : Math.round(score / 1000) / 100})
+    const calculated = weights ? Math.round(points / weights) : null
+    const {score} = (await readFinalScore(db, id)) ?? {score: calculated}
+    const toPoints = (value: number | null) => (value === null ? null : Math.round(value / 1000) / 100)
+    const months = Math.max(0, ...(await readIndicators(db, id)).map(({period}) => period))
+    const hasPeriod = score !== null && months > 0 && toPoints(score) === toPoints(calculated)
+    rows.push({agency: agencyOf(unitId), basis: hasPeriod ? `${scale} ${months}` : scale, score: toPoints(score)})
   }
   return average(
     rows,
-    ({agency, scale}) => [agency, scale],
+    ({agency, basis}) => [agency, basis],
     ({score}) => score,
   )
 }
@@ -110,10 +114,24 @@ async function readLatestScores(db: Db, today: Day, accountId: string) {
     .selectAll()
     .where('roundId', '=', round?.id ?? '')
     .execute()
+  const posts = [
+    ...(await db.selectFrom('officialPosting').selectAll().where('supersededAt', 'is', null).execute()),
+    ...(await db
+      .selectFrom('official')
+      .select(['id as officialId', 'positionTitle', 'positionType', 'positionLevel'])
+      .execute()),
+  ]
+  function levelOf({officialId, positionTitle, positionLevel}: (typeof all)[number]) {
+    if (positionLevel !== 'ต้น' && positionLevel !== 'สูง') return positionLevel
+    const own = posts.filter((post) => post.officialId === officialId)
+    const post =
+      own.find((it) => it.positionTitle === positionTitle && it.positionLevel === positionLevel) ?? own.at(-1)
+    return `${post?.positionType ?? ''}ระดับ${positionLevel}`
+  }
   return all
     .filter(({score}) => score !== null)
     .filter(({officialId, state}) => officialId !== reader?.officialId || state === 'told' || state === 'acknowledged')
-    .map((row) => ({...row, agency: agencyOf(row.unitId)}))
+    .map((row) => ({...row, agency: agencyOf(row.unitId), level: levelOf(row)}))
 }
 
 const stepsByState = {
@@ -151,7 +169,7 @@ export const expectedReports: ExpectedReports = {
     calculate: async (db, today, _deps, {accountId}) =>
       average(
         await readLatestScores(db, today, accountId),
-        ({agency, positionLevel}) => [agency, positionLevel],
+        ({agency, level}) => [agency, level],
         ({score}) => Number(score) / 100,
       ),
   },

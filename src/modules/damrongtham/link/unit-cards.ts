@@ -3,12 +3,12 @@ import {readListSelection} from '#services/lists'
 import {referralList} from './link.list.ts'
 
 /** The card of the referrals that a unit has not answered in time. */
-export const loadUnitCards: UnitCardsLoader = async ({selection}, reader) =>
+export const loadUnitCards: UnitCardsLoader = async ({withInherited}, reader) =>
   buildOverdueCards(
     {
       id: 'late-referrals',
       title: reader.t('unitCard.lateReferrals.title'),
       unit: reader.t('unitCard.lateReferrals.unit'),
     },
-    await readListSelection(referralList, reader, {show: 'overdue', ...selection}),
+    await readListSelection(referralList, reader, {show: 'overdue', ...withInherited.selection}),
   )

@@ -108,6 +108,16 @@ const buildColumns = (directory: UnitDirectory, {lang, t}: ListRequest): ListCol
     ...translatedCodes(scoringScales, 'agreement.scale', t),
   },
   {
+    name: 'scoreBasis',
+    label: t('agreement.list.scoreBasis'),
+    value: ({scale, scored}) => `${scale} ${(typeof scored?.score === 'number' && scored.scorePeriod) || ''}`.trim(),
+    valueLabel(key) {
+      const [scale = '', months] = key.split(' ')
+      const scaleName = translatedCodes(scoringScales, 'agreement.scale', t).valueLabel(scale)
+      return Number(months) ? `${scaleName} · ${formatReportingPeriod(Number(months), t)}` : scaleName
+    },
+  },
+  {
     name: 'level',
     label: t('agreement.list.level'),
     value: (row) => row.level,
@@ -150,7 +160,7 @@ async function loadPageParts(request: ListRequest, filter: AgreementFilter, tota
   }
 }
 
-const scoresByAgency = {'is.level': 'agency', countBy: 'agency,scale', measure: 'avg:score'}
+const scoresByAgency = {'is.level': 'agency', countBy: 'agency,scoreBasis', measure: 'avg:score'}
 const keywords = 'คะแนนคำรับรอง ผลการปฏิบัติราชการ ส่วนราชการ KPI'
 
 export const agreementList = defineList<ListedAgreement>({
@@ -188,7 +198,8 @@ export const agreementList = defineList<ListedAgreement>({
       ...(fiscalYear && {title: `${t('agreement.many')} ${t('list.ofYear', {year: fiscalYear})}`}),
       columns: buildColumns(directory, request),
       shown: ['name', ...(fiscalYear ? [] : ['fiscalYear']), 'framework', 'state', 'signedOn', 'score'],
-      readAll: async (names) => (names.includes('score') ? withScores(request, await readAll()) : readAll()),
+      readAll: async (names) =>
+        names.includes('score') || names.includes('scoreBasis') ? withScores(request, await readAll()) : readAll(),
       async readPage(position, limit) {
         const page = await readPage(position, limit)
         return {...page, total: page.total ?? (await countAgreements(deps.db, ability, filter))}

@@ -4,7 +4,7 @@ import {buildOverviewCard, type OverviewCard} from '#services/briefing'
 import type {ListQuery, ListRequest} from '#services/lists'
 import {formatNumber} from '#thai'
 import {isSubunitWithinOffice} from './unit.ts'
-import type {DirectoryUnit, UnitDirectory} from './unit-directory.ts'
+import {buildSuccessorLookup, type DirectoryUnit, type UnitDirectory} from './unit-directory.ts'
 
 /** The unit that a page is about. An agency stands also for its work groups, and the province for everything. */
 export type UnitScope = {
@@ -12,6 +12,8 @@ export type UnitScope = {
   covers(unitId: string): boolean
   /** Selects the unit's rows in a list whose column `agency` is a `unitColumn`. */
   selection: ListQuery
+  /** The same for open work, which includes that of the units that were merged into this one. */
+  withInherited: Pick<UnitScope, 'covers' | 'selection'>
 }
 
 export type UnitCardsReader = Omit<ListRequest, 'query'>
@@ -25,10 +27,21 @@ declare module '#core' {
   }
 }
 
+function buildOwnScope(directory: UnitDirectory, unit: DirectoryUnit): UnitScope['withInherited'] {
+  if (unit.kind === 'province') return {covers: () => true, selection: {}}
+  if (isSubunitWithinOffice(unit)) return {covers: (id) => id === unit.id, selection: {'is.agency': unit.id}}
+  return {covers: (id) => directory.get(id)?.officeId === unit.id, selection: {'is.agency:office': unit.id}}
+}
+
 export function buildUnitScope(directory: UnitDirectory, unit: DirectoryUnit): UnitScope {
-  if (unit.kind === 'province') return {unit, covers: () => true, selection: {}}
-  if (isSubunitWithinOffice(unit)) return {unit, covers: (id) => id === unit.id, selection: {'is.agency': unit.id}}
-  return {unit, covers: (id) => directory.get(id)?.officeId === unit.id, selection: {'is.agency:office': unit.id}}
+  const own = buildOwnScope(directory, unit)
+  const successors = buildSuccessorLookup(directory)
+  const [parameter, successorOf] = isSubunitWithinOffice(unit)
+    ? ['is.agency:successor', successors?.unitOf]
+    : ['is.agency:successorOffice', successors?.officeOf]
+  const covers = (id: string) => successorOf?.(id) === unit.id
+  const hasInherited = directory.keys().some((id) => covers(id) && !own.covers(id))
+  return {unit, ...own, withInherited: hasInherited ? {covers, selection: {[parameter]: unit.id}} : own}
 }
 
 /**

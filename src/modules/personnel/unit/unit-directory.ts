@@ -57,6 +57,29 @@ export function unitLabelOnDate(directory: UnitDirectory, unitId: string, day: D
 }
 
 /**
+ * Returns the functions that find the unit, and the office, that answer for a unit's open work after all mergers.
+ * Returns null if no unit was ever merged. The directory must come from `unitDirectory`.
+ */
+export function buildSuccessorLookup(directory: UnitDirectory) {
+  const mergers = new Map(
+    histories
+      .get(directory)
+      ?.flatMap(({unitId, mergedIntoId}) => (mergedIntoId ? [[unitId, mergedIntoId] as const] : [])),
+  )
+  if (mergers.size === 0) return null
+  // A unit is merged only into an open one and is never reopened, so the chain ends.
+  function unitOf(id: string): string {
+    const into = mergers.get(id)
+    return into ? unitOf(into) : id
+  }
+  function officeOf(id: string): string {
+    const officeId = directory.get(unitOf(id))?.officeId ?? id
+    return mergers.has(officeId) ? officeOf(officeId) : officeId
+  }
+  return {unitOf, officeOf}
+}
+
+/**
  * Returns the ID of the unit under which a list export is logged in the audit trail: the requested unit if it exists,
  * or else the first unit in the directory.
  */

@@ -94,7 +94,7 @@ export const listUnitStates = (db: Reader, unitId: string): Promise<UnitStateTab
 export function listChangedUnitStates(db: Reader) {
   const states = db.selectFrom('unitState').where('supersededAt', 'is', null)
   return states
-    .select(['unitId', 'validFrom', 'name', 'kind', 'parentId'])
+    .select(['unitId', 'validFrom', 'name', 'kind', 'parentId', 'mergedIntoId'])
     .where('unitId', 'in', states.select('unitId').where('validFrom', 'is not', null))
     .orderBy('validFrom')
     .orderBy('id')

@@ -1,5 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
+import {runAsAccount} from '#example/acting.ts'
 import {unitDirectory} from '#modules/personnel'
+import {mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import type {OverviewCard} from '#services/briefing'
 import {formatBaht} from '#thai'
 import {withQuery} from '#web'
@@ -86,6 +88,54 @@ test('an agency’s page includes the findings of its work groups, and the round
     .executeTakeFirstOrThrow()
   const {audits} = await readCards(auditor, visit.agencyId)
   t.true(audits?.rows.some(({href}) => href.endsWith(visit.engagementId)))
+})
+
+test('an agency’s page includes the open findings and the debts of an agency that was merged into it', async (t) => {
+  const {deps, idOf, as} = await setUp(t)
+  const auditor = await as('chief-auditor')
+  async function readFigures(name: string) {
+    const {findings, owed} = await readCards(auditor, idOf(name))
+    return [findings, owed].map((card) => Number(card?.figure?.replaceAll(',', '')))
+  }
+  const [open = 0, owed = 0] = await readFigures(health)
+  const [ownOpen = 0, ownOwed = 0] = await readFigures(treasury)
+  t.true(open > 0)
+  const {version} = await deps.db
+    .selectFrom('unit')
+    .selectAll()
+    .where('id', '=', idOf(health))
+    .executeTakeFirstOrThrow()
+  await runAsAccount(deps, 'hr-head', (tx) =>
+    mergeUnit(tx, idOf(health), {intoId: idOf(treasury), since: deps.clock.today(), version}),
+  )
+  t.deepEqual(await readFigures(treasury), [ownOpen + open, ownOwed + owed])
+  t.is((await readCards(await as('unit-head'), idOf(treasury))).findings?.figure, String(ownOpen + open))
+})
+
+test('an agency’s head finds his open findings on his agency’s page', async (t) => {
+  const {idOf, as} = await setUp(t)
+  const head = await as('unit-head')
+  const {findings} = await readCards(head, idOf(treasury))
+  t.is(findings?.figure, (await readCards(await as('chief-auditor'), idOf(treasury))).findings?.figure)
+  t.is((await head.get(findings?.href ?? '/missing')).status, 200)
+})
+
+test('the card of money owed also states the damages that are outstanding in tort cases', async (t) => {
+  const {units, as} = await setUp(t)
+  const auditor = await as('chief-auditor')
+  const {owed} = await readCards(auditor, units[0]?.id ?? '')
+  const damages = (await readItems(auditor, '/audit/torts')).reduce((sum, item) => sum + item.outstanding, 0)
+  t.true(damages > 0 && owed?.note?.label.includes(formatBaht(damages)))
+})
+
+test('a last audit that is known only by its date is not named after the source of that date', async (t) => {
+  const {deps, idOf, as} = await setUp(t)
+  await deps.db
+    .updateTable('auditable')
+    .set({agencyId: idOf(health), lastAuditedOn: deps.clock.today()})
+    .execute()
+  const {audits} = await readCards(await as('chief-auditor'), idOf(health))
+  t.is(audits?.rows[0]?.label, 'การตรวจสอบครั้งก่อน')
 })
 
 test('a unit’s page has no card for what the reader may not see', async (t) => {

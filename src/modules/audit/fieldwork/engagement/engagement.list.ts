@@ -111,7 +111,13 @@ export const engagementList = defineList<EngagementListRow>({
     {title: 'engagement.reports.byKind', query: {year: 'all', countBy: 'kind,fiscalYear'}, keywords: 'รายปี type'},
     {
       title: 'engagement.reports.byAgency',
-      query: {year: 'all', countBy: 'agency,fiscalYear'},
+      // As in the list of coverage, an audit counts for its whole office, and only once its fieldwork has ended.
+      query: {
+        year: 'all',
+        'not.kind': 'consulting',
+        'not.fieldworkEndedOn': '(none)',
+        countBy: 'agency:office,fieldworkEndedOn',
+      },
       keywords: 'กี่ครั้ง ประวัติการตรวจ auditee office',
     },
     {

@@ -2,7 +2,13 @@
 import {type Ability, can, canSome, type Translate} from '#core'
 import {forbidden, notFound, pluckIds} from '#lib'
 import {buildPeriodImportTarget, periodSheetName} from '#lib/tables'
-import {agencyColumn, formatPositionName, rankedPositionLevels, type UnitDirectory} from '#modules/personnel'
+import {
+  agencyColumn,
+  formatPositionLevel,
+  formatPositionName,
+  rankedPositionLevels,
+  type UnitDirectory,
+} from '#modules/personnel'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
 import {toUntranslatedOptions} from '#web'
 import {appraisalFormPath} from '../../appraisal/appraisal.ts'
@@ -38,7 +44,13 @@ type ColumnContext = {directory: UnitDirectory; grades: string[]; opinions: Read
 
 const buildColumns = ({directory, grades, opinions}: ColumnContext, t: Translate): ListColumn<Row>[] => [
   personColumn(t('calibration.column.name')),
-  {name: 'position', label: t('calibration.column.position'), value: formatPositionName, sortOnly: true, under: 'name'},
+  {
+    name: 'position',
+    label: t('calibration.column.position'),
+    value: ({positionTitle, positionLevel}) => formatPositionName({positionTitle, positionLevel}),
+    sortOnly: true,
+    under: 'name',
+  },
   {
     name: 'unit',
     label: t('calibration.column.unit'),
@@ -64,8 +76,8 @@ const buildColumns = ({directory, grades, opinions}: ColumnContext, t: Translate
   {
     name: 'level',
     label: t('personnel.official.positionLevel'),
-    value: (row) => row.positionLevel,
-    order: rankedPositionLevels.map(([, level]) => level),
+    value: ({positionType, positionLevel}) => positionLevel && formatPositionLevel(positionType, positionLevel),
+    order: rankedPositionLevels.map(([type, level]) => formatPositionLevel(type, level) ?? level),
   },
 ]
 
