@@ -80,7 +80,7 @@ test('sorted lists and counts include only the complaints and cases that the rea
   const head = await signedInClient(deps, nobody, 'hr-head')
   const chief = await signedInClient(deps, nobody, 'head-of-office')
   let hiddenCount = 0
-  for (const path of ['/integrity/complaints?state=all', '/integrity/cases?state=all'])
+  for (const path of ['/integrity/complaints?state=all&cases=all', '/integrity/cases?state=all'])
     for (const [reader, other] of [
       [head, chief],
       [chief, head],
