@@ -1,9 +1,11 @@
 // The training in the personnel files, with a row for each time that an official attended.
 import {personnelCoverage} from '#modules/personnel'
 import {defineList, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {trainingKinds} from './course/course.ts'
 import type {FileEntry} from './file-entries.store.ts'
 import {canListFileEntries, detailColumn, fileEntryExports, openFileEntries} from './file-entries.ts'
+import {developmentRecordKeepingStartSource} from './records-begin.store.ts'
 import {developmentPath, trainingPath} from './year/year.ts'
 
 const keywords = 'ฝึกอบรม สัมมนา พัฒนาบุคลากร training seminar development'
@@ -16,6 +18,7 @@ export const trainingList = defineList<FileEntry>({
   exports: fileEntryExports,
   area: 'people',
   coverage: personnelCoverage,
+  recordsBegin: createStartDateFinder(developmentRecordKeepingStartSource),
   reports: [
     {
       title: 'development.reports.byAgency',

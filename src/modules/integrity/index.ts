@@ -81,7 +81,7 @@ export const integrity: Module = {
       href: complaintsPath,
       group: 'complaints',
       order: 1,
-      under: ['cases', 'grievances', 'clocks', 'dockets', 'items', 'accused', 'steps'].map(
+      under: ['cases', 'penalties', 'grievances', 'clocks', 'dockets', 'items', 'accused', 'steps'].map(
         (page) => `/integrity/${page}`,
       ),
       shows: (ability, actor) => actor.kind === 'account' && canListDockets(ability),

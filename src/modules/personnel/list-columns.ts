@@ -31,11 +31,17 @@ const unitLabel = (directory: UnitDirectory, t: Translate) => (id: string) =>
 function listSuccessorGroupings(directory: UnitDirectory, t: Translate) {
   const successors = buildSuccessorLookup(directory)
   if (!successors) return []
-  const keyLabel = unitLabel(directory, t)
+  const labels = {keyLabel: unitLabel(directory, t), groupLabel: ownUnitLabel(directory, t)}
   return [
-    {name: 'successor', label: t('roster.field.successor'), keyOf: successors.unitOf, keyLabel},
-    {name: 'successorOffice', label: t('roster.field.successorOffice'), keyOf: successors.officeOf, keyLabel},
+    {name: 'successor', label: t('roster.field.successor'), keyOf: successors.unitOf, ...labels},
+    {name: 'successorOffice', label: t('roster.field.successorOffice'), keyOf: successors.officeOf, ...labels},
   ]
+}
+
+/** The group of the province's own unit must not be read as the total of the province. */
+export const ownUnitLabel = (directory: UnitDirectory, t: Translate) => (id: string) => {
+  const unit = directory.get(id)
+  return unit?.kind === 'province' ? t('roster.provinceOwnUnit', {name: unit.label}) : null
 }
 
 /** A column of the agencies to which the rows' units belong. It can also be grouped by ministry. */
@@ -48,6 +54,7 @@ export const agencyColumn = <Row>(
   label: t('roster.field.agency'),
   value: (row) => directory.get(unitOf(row) ?? '')?.officeId ?? null,
   valueLabel: unitLabel(directory, t),
+  groupLabel: ownUnitLabel(directory, t),
   groupings: [ministryGrouping(directory, t)],
   width: 'wide',
   isSelfExplanatory: true,
@@ -62,6 +69,7 @@ export const unitColumn = <Row>(
   name,
   label,
   value: unitOf,
+  groupLabel: ownUnitLabel(directory, t),
   valueLabel: unitLabel(directory, t),
   groupings: [
     {
@@ -69,6 +77,7 @@ export const unitColumn = <Row>(
       label: t('roster.field.wholeAgency'),
       keyOf: (id) => directory.get(id)?.officeId ?? null,
       keyLabel: unitLabel(directory, t),
+      groupLabel: ownUnitLabel(directory, t),
     },
     ministryGrouping(directory, t),
     ...listSuccessorGroupings(directory, t),

@@ -9,9 +9,8 @@ import {
   toArrangementParameters,
 } from './arrangement.ts'
 import type {ListQuery, ListSource} from './list.ts'
-import {getRowGroupKey, isKnownGroupKey, toPlainNumber} from './list-column.ts'
+import {formatRowGroupLabel, getRowGroupKey, isKnownGroupKey, toPlainNumber} from './list-column.ts'
 import {selectRows, sortRows} from './select-rows.ts'
-import {formatKeyLabel} from './summary.page.ts'
 import {listTableMeasures, type Summary, summarise} from './summary.ts'
 
 /**
@@ -43,7 +42,7 @@ export async function arrangeListRows<Row>(
     const last = axes[keys.length - 1]
     return {
       keys,
-      label: last ? formatKeyLabel(last, keys.at(-1) ?? null, context.t) : context.t('list.total'),
+      label: last ? formatRowGroupLabel(last.dimension, keys.at(-1) ?? '', context.t) : context.t('list.total'),
       count,
       totals: byColumn((index) => {
         const value = figures[index]?.value ?? null

@@ -127,11 +127,14 @@ function buildFigureChart<Row>(view: ChartView<Row>, summary: Summary<Row>): Ser
   const totalsAt = (category: string | null, key: string | null = null): Totals =>
     categories === summary.down ? summary.cellAt(category, key) : summary.cellAt(key, category)
   function figureAt(category: string | null, key: string | null = null): Figure {
-    const {count, figures} = totalsAt(category, key)
+    const {count, figures, isUnknown} = totalsAt(category, key)
+    if (isUnknown) return {value: null, missing: 1}
     return (measure && figures[0]) || {value: count, missing: 0}
   }
   const toChartFigure = (figure: Figure): ChartFigure =>
-    measure ? toMeasuredFigure(measure, figure, t) : {value: figure.value, text: formatWithCommas(figure.value ?? 0)}
+    measure
+      ? toMeasuredFigure(measure, figure, t)
+      : {value: figure.value, text: figure.value === null ? t('list.unknownFigure') : formatWithCommas(figure.value)}
 
   const sizeOf = ({value}: Figure) => (value === null ? -1 : Math.abs(value))
   function pickCategories(limit: number): string[] {

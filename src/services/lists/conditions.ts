@@ -4,7 +4,7 @@ import {formatDay, type Lang, readThaiDate} from '#thai'
 import {withQuery} from '#web'
 import {type Range, toArrangementParameters} from './arrangement.ts'
 import {type ListFilter, withoutEmpty} from './list.ts'
-import {formatRowGroupLabel, formatSum} from './list-column.ts'
+import {formatGroupHeading, formatSum} from './list-column.ts'
 import type {ListView} from './list-view.ts'
 import {isOpenPeriod} from './periods.ts'
 
@@ -41,13 +41,15 @@ export function listActiveFilters<Row>(view: ListView<Row>, filters: readonly Li
       : []),
     ...filters.flatMap((filter) => {
       const value = query[filter.name]
-      return value
+      // 'All years' beside one selected year would contradict it.
+      const isNarrowed = value === 'all' && selections.some((it) => it.dimension.name === filter.name && !it.isExcluded)
+      return value && !isNarrowed
         ? {label: `${t(filter.label)} · ${formatFilterValue(filter, value, lang)}`, href: without(filter.name)}
         : []
     }),
     ...selections.map((selection) => {
       const {dimension, key, isExcluded} = selection
-      const value = formatRowGroupLabel(dimension, key, t)
+      const value = formatGroupHeading(dimension, key, t)
       return {
         label: `${dimension.periodOf ? dimension.column.label : dimension.label} · ${isExcluded ? t('list.except', {value}) : value}`,
         href: linkTo({selections: selections.filter((other) => other !== selection)}),

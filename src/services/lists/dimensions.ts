@@ -24,7 +24,7 @@ export type Dimension<Row> = ListColumn<Row> & {
 
 type Words = {t: Translate; lang: Lang}
 
-function derive<Row>(column: ListColumn<Row>, {name, label, keyOf, keyLabel}: Grouping): Dimension<Row> {
+function derive<Row>(column: ListColumn<Row>, {name, label, keyOf, keyLabel, groupLabel}: Grouping): Dimension<Row> {
   const {unrecordedLabel, notApplicableLabel} = column
   return {
     column,
@@ -36,6 +36,7 @@ function derive<Row>(column: ListColumn<Row>, {name, label, keyOf, keyLabel}: Gr
       return typeof value === 'symbol' || value === null || value === '' ? value : keyOf(String(value))
     },
     ...(keyLabel && {valueLabel: keyLabel}),
+    ...(groupLabel && {groupLabel}),
     ...(unrecordedLabel && {unrecordedLabel}),
     ...(notApplicableLabel && {notApplicableLabel}),
   }

@@ -8,7 +8,7 @@ import {type Dimension, listColumnDimensions} from './dimensions.ts'
 import {columnFieldPrefix, dateFields, quantityFields, typedEnds} from './filter-fields.ts'
 import type {ListFilter} from './list.ts'
 import {
-  formatRowGroupLabel,
+  formatGroupHeading,
   getRowGroupKey,
   isKnownGroupKey,
   isQuantity,
@@ -43,7 +43,7 @@ async function buildValueFields<Row>(view: ListView<Row>, filters: readonly List
     const name = `is.${dimension.name}`
     const options = listKeys(dimension).map((key) => ({
       value: key,
-      label: formatRowGroupLabel(dimension, key, request.t),
+      label: formatGroupHeading(dimension, key, request.t),
     }))
     if (options.length < 2 && !query[name]) return []
     return [

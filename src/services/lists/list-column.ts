@@ -22,6 +22,7 @@ export type Grouping = {
   /** Returns the key of the group to which a value belongs, or null if that is not recorded. */
   keyOf(value: string): string | null
   keyLabel?(key: string): string
+  groupLabel?(key: string): string | null
 }
 
 export type ListColumn<Row> = {
@@ -35,6 +36,8 @@ export type ListColumn<Row> = {
   kind?: 'day' | 'number' | 'money'
   /** Returns the label of a text value that is an id or a code. Rows are sorted by this label. */
   valueLabel?(value: string): string
+  /** Returns the label of a value's group, where the value's own label would be misread above a figure. */
+  groupLabel?(value: string): string | null
   /** The label of a value that is not recorded, if the list has words of its own for it. */
   unrecordedLabel?: string
   /** The label of `notApplicable`, if it needs more than a dash. */
@@ -121,6 +124,9 @@ export function formatRowGroupLabel<Row>(column: ListColumn<Row>, key: string, t
   if (kind === 'day') return t('list.ofYear', {year: key})
   return valueLabel?.(key) ?? key
 }
+
+export const formatGroupHeading = <Row>(column: ListColumn<Row>, key: string, t: Translate): string =>
+  column.groupLabel?.(key) ?? formatRowGroupLabel(column, key, t)
 
 export const formatSum = <Row>({kind}: ListColumn<Row>, sum: number): string =>
   kind === 'money' ? formatBaht(sum) : formatNumber(sum)

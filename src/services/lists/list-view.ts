@@ -15,6 +15,7 @@ import {applyFilterFormFields} from './filter-fields.ts'
 import type {List, ListQuery, ListRequest, OpenedList} from './list.ts'
 import type {ListColumn} from './list-column.ts'
 import {openListSource} from './open-source.ts'
+import {withRecordsBegin} from './records-begin.ts'
 import {selectRows, sortRows} from './select-rows.ts'
 import {listTableMeasures} from './summary.ts'
 
@@ -75,7 +76,7 @@ export async function openListView<Row>(list: List<Row>, request: ListRequest, p
   return {
     list,
     request,
-    source,
+    source: await withRecordsBegin(list, source, arrangement, request),
     path,
     /** The parameters of the address, with the fields of the filter form resolved. */
     query,

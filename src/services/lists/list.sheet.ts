@@ -38,18 +38,19 @@ async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Ro
   const {t} = view.request
   const {down, across} = summary
   const measures = listShownMeasures(view, summary)
-  const listFigures = ({figures}: Totals): ExportCellValue[] =>
+  const listFigures = ({figures, isUnknown}: Totals): ExportCellValue[] =>
     measures.map(({column}, index) => {
       const {value = null, missing = 0} = figures[index] ?? {}
-      return value === null ? (missing > 0 ? t('list.unknownFigure') : null) : toPlainNumber(column, value)
+      return value === null ? (missing > 0 || isUnknown ? t('list.unknownFigure') : null) : toPlainNumber(column, value)
     })
+  const countOf = ({count, isUnknown}: Totals) => (isUnknown ? t('list.unknownFigure') : count)
   const lacking = [...measures.entries()].filter(([index]) => summary.cellAt(null).figures[index]?.missing)
   function listCells(key: string | null): ExportCellValue[] {
     const totals = summary.cellAt(key)
     const missing = lacking.map(([index]) => totals.figures[index]?.missing ?? 0)
-    if (!across) return [totals.count, ...listFigures(totals), ...missing]
+    if (!across) return [countOf(totals), ...listFigures(totals), ...missing]
     const cells = [...across.keys, null].map((acrossKey) => summary.cellAt(key, acrossKey))
-    return [...cells.flatMap((cell) => (measures.length > 0 ? listFigures(cell) : cell.count)), ...missing]
+    return [...cells.flatMap((cell) => (measures.length > 0 ? listFigures(cell) : countOf(cell))), ...missing]
   }
   const figureHeadings = across
     ? [...across.keys, null].map((key) => formatKeyLabel(across, key, t))

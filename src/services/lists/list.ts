@@ -1,5 +1,5 @@
 // The declaration of a list of records. Its page, filters, tables, charts, print, workbook and reports follow from it.
-import type {Ability, Actor, Caller, Deps, NewEvent, Role} from '#core'
+import type {Ability, Actor, Caller, Deps, NewEvent, Reader, Role} from '#core'
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import type {Crumb, Ctx, confirmButton, Option, PageViewerContextWithActor} from '#web'
@@ -47,6 +47,8 @@ export type ListSource<Row> = {
   withDetails?(rows: readonly Row[], columnNames: string[]): Promise<readonly Row[]>
   /** Set this if a record can have several rows. The record is then counted once in each group, and once in the total. */
   recordIdOf?(row: Row): string
+  /** The day from which the rows are complete. It is set from `List.recordsBegin`. */
+  completeFrom?: Day
 }
 
 /** A filter that the list applies itself. `label` and `blank` are message keys. */
@@ -175,6 +177,11 @@ export type List<Row = unknown, Parent = unknown> = {
    * is a range on any of the `dates`. For a state, it is any question about the columns that its rows cannot have.
    */
   liftedDefaults?: Readonly<Record<string, 'dates' | readonly string[]>>
+  /**
+   * When the records of a list of events begin. A table shows an earlier period without rows as unknown, and a note
+   * names the day.
+   */
+  recordsBegin?(db: Reader, today: Day): Promise<Day | null>
   /** A template that fills the slots `above`, `below`, `tools`, `searchForm` or `status` and ends by calling `lists/page`. */
   view?: string
   /** The number of rows on a page; 50 if omitted. */

@@ -2,7 +2,7 @@
 import type {Translate} from '#core'
 import {formatWithCommas} from '#thai'
 import {formatMeasureName, listMeasures, type Measure, selectGroup} from './arrangement.ts'
-import {formatRowGroupLabel, formatSum} from './list-column.ts'
+import {formatGroupHeading, formatSum} from './list-column.ts'
 import type {ArrangedRows, ListView} from './list-view.ts'
 import {type Axis, calculateTotals, type Figure, listTableMeasures, type Summary, type Totals} from './summary.ts'
 
@@ -11,7 +11,7 @@ export const formatMeasureLabel = <Row>(measure: Measure<Row> | null, t: Transla
 
 /** A null key stands for the row or column of totals. */
 export const formatKeyLabel = <Row>({dimension}: Axis<Row>, key: string | null, t: Translate): string =>
-  key === null ? t('list.total') : formatRowGroupLabel(dimension, key, t)
+  key === null ? t('list.total') : formatGroupHeading(dimension, key, t)
 
 export function formatFigure<Row>({column}: Measure<Row>, {value, missing}: Figure, t: Translate): string {
   if (value !== null) return formatSum(column, value)
@@ -84,6 +84,7 @@ export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row
   function buildCell(label: string, totals: Totals, index: number, href: string | null) {
     const measure = measures[index]
     const figure = totals.figures[index]
+    if (totals.isUnknown) return {label, href, value: null, text: t('list.unknownFigure'), lacks: null}
     if (!measure || !figure)
       return {label, href, value: totals.count, text: formatWithCommas(totals.count), lacks: null}
     const lacks = figure.missing > 0 && figure.value !== null ? t('list.lacks', {count: figure.missing}) : null

@@ -9,8 +9,11 @@ import {isOpenPeriod} from './periods.ts'
 /** A sum or an average. `missing` counts the values that it lacks, and `value` is null if it has none. */
 export type Figure = {value: number | null; missing: number}
 
-/** The number of records in a group, and a figure for each measure. */
-export type Totals = {count: number; figures: Figure[]}
+/**
+ * The number of records in a group, and a figure for each measure. `isUnknown` marks a group without rows in a period
+ * before the records begin.
+ */
+export type Totals = {count: number; figures: Figure[]; isUnknown?: true}
 
 type RecordKey<Row> = Pick<ListSource<Row>, 'recordIdOf'>
 
@@ -124,13 +127,22 @@ export function summarise<Row>(
   const total = calculateTotals(rows, measures, source)
   const nothing = calculateTotals([], measures, source)
   const subgroups = new Map<string, Map<string, Row[]>>()
-  const totalsAt: Summary<Row>['totalsAt'] = (firstKey, secondKey = null) => {
+  const calculateAt = (firstKey: string | null, secondKey: string | null): Totals => {
     if (firstKey === null) return secondKey === null ? total : (second?.totals.get(secondKey) ?? nothing)
     if (secondKey === null || !second) return first.totals.get(firstKey) ?? nothing
     const own = subgroups
       .getOrInsertComputed(firstKey, () => groupBy(first.groups.get(firstKey) ?? [], second.dimension))
       .get(secondKey)
     return own ? calculateTotals(own, measures, source) : nothing
+  }
+  const {completeFrom} = source
+  const firstPeriods = axes.map(({dimension}) => completeFrom && dimension.periodOf?.(completeFrom))
+  const isBeforeRecords = (key: string | null, index: number) =>
+    key !== null && isKnownGroupKey(key) && key < (firstPeriods[index] ?? '')
+  const unknown: Totals = {count: 0, figures: measures.map(() => ({value: null, missing: 0})), isUnknown: true}
+  const totalsAt: Summary<Row>['totalsAt'] = (firstKey, secondKey = null) => {
+    const totals = calculateAt(firstKey, secondKey)
+    return totals.count === 0 && [firstKey, secondKey].some(isBeforeRecords) ? unknown : totals
   }
   if (second && second.keys.length > Math.max(maxValuesAcross, first.keys.length))
     return {

@@ -16,7 +16,12 @@ declare module '#core' {
 
 export {holidayCalendar} from './holiday.store.ts'
 export {listDisabledModules, moduleDependencies} from './optional-modules.ts'
-export {findUnrecordedPeriod, type RecordKeepingStartSource, type UnrecordedPeriod} from './records-begin.ts'
+export {
+  createStartDateFinder,
+  findUnrecordedPeriod,
+  type RecordKeepingStartSource,
+  type UnrecordedPeriod,
+} from './records-begin.ts'
 export {changeSetting, changeSettings, rewriteLetterhead} from './setting.actions.ts'
 export {listSettingProblems} from './setting.invariants.ts'
 export {buildRejectedChangeCallout} from './setting.page.ts'

@@ -31,6 +31,12 @@ export function inferRecordKeepingStartDate(days: readonly Day[]): Day | null {
   return first ? dayFromParts(yearOf(first), monthOf(first), 1) : null
 }
 
+/** Builds a list's `recordsBegin`: the day set for these records, or for the whole office, or else the inferred one. */
+export const createStartDateFinder = (source: RecordKeepingStartSource) => async (db: Reader, today: Day) =>
+  (await readSetting(db, source.setting, today)) ||
+  (await readSetting(db, 'records.office', today)) ||
+  inferRecordKeepingStartDate(await source.firstDays(db, today))
+
 /** Returns the part of a period before the records begin, or null if the records cover the whole period. */
 export async function findUnrecordedPeriod(
   db: Reader,

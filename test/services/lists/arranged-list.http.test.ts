@@ -74,7 +74,7 @@ test('counts of findings say that closed findings are left out, unless they are 
   const {auditor} = await threeFindings(t)
   t.like(await readPageJson(auditor, `${list}?countBy=issuedOn`), {chips: [{label: 'สถานะ · ที่ยังไม่ยุติ'}]})
   const all = await readPageJson(auditor, `${list}?state=all&countBy=issuedOn`)
-  t.like(all, {notes: {length: 0}, chips: [{label: 'สถานะ · ทั้งหมด รวมที่ยุติแล้ว'}]})
+  t.like(all, {chips: [{label: 'สถานะ · ทั้งหมด รวมที่ยุติแล้ว'}]})
 })
 
 test('changing or removing a filter keeps the list’s grouping', async (t) => {

@@ -101,6 +101,20 @@ test('sorted lists and counts include only the complaints and cases that the rea
   t.true(hiddenCount > 0)
 })
 
+test('a reader finds the penalties of a case only if that case is open to them', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const counts = []
+  for (const account of ['hr-head', 'head-of-office']) {
+    const reader = await signedInClient(deps, nobody, account)
+    const {items} = (await reader.getJson('/integrity/penalties')).json()
+    for (const {href} of items) t.is((await reader.get(href)).status, 200)
+    counts.push(items.length)
+  }
+  t.deepEqual(counts, [2, 0])
+  t.is((await (await signedInClient(deps, nobody, 'privacy-officer')).get('/integrity/penalties')).status, 404)
+})
+
 test('for a petition handed over to HR, sorting does not reveal its hidden title and grouping does not reveal its topic', async (t) => {
   const {officer, matter} = await setUpDamrongthamCentre(t)
   await matter({title: 'ขอถนน', topic: 'หนี้สิน'})

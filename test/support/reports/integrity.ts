@@ -52,6 +52,31 @@ export const expectedReports: ExpectedReports = {
       return tally(open, ({state}) => [state])
     },
   },
+  'dockets.reports.penaltiesByYear': {
+    account,
+    async calculate(db, today, _deps, reader) {
+      const own = (await readOwnDockets(db, today, reader)).filter(({state}) => state !== 'withdrawn')
+      const rows = await db.selectFrom('docketStep').selectAll().where('state', '=', 'done').orderBy('place').execute()
+      const steps = rows
+        .filter(({docketId}) => own.some(({id}) => id === docketId))
+        .map((row) => ({...row, details: JSON.parse(row.details)}))
+      const standing = steps.filter(
+        (order, at) =>
+          order.kind === 'penalty-ordered' &&
+          !steps
+            .slice(at + 1)
+            .some(
+              ({docketId, accusedId, kind, details}) =>
+                docketId === order.docketId &&
+                (accusedId ?? order.accusedId) === order.accusedId &&
+                (['penalty-ordered', 'anew'].includes(kind) ||
+                  (kind === 'penalty-cancelled' && details.penaltyStepId === order.id) ||
+                  (kind === 'appeal-decided' && details.outcome.startsWith('quashed'))),
+            ),
+      )
+      return tally(standing, ({details, onDay}) => [details.penalty, fiscalYear(onDay)])
+    },
+  },
   'gift.reports.byOutcome': {
     account,
     async calculate(db) {

@@ -1,7 +1,7 @@
 // The reports on staff: headcounts, movements, retirements, contracts and probations.
 import type {Deps} from '#core'
 import type {Day} from '#thai'
-import {band, type ExpectedReports, fiscalQuarter, fiscalYear, tally} from './expected.ts'
+import {average, band, type ExpectedReports, fiscalQuarter, fiscalYear, tally} from './expected.ts'
 
 type Db = Deps['db']
 
@@ -121,6 +121,22 @@ async function readMovements(db: Db, today: Day) {
 const readThisYear = async (db: Db, today: Day) =>
   (await readMovements(db, today)).filter(({servedOn}) => fiscalYear(servedOn) === fiscalYear(today))
 
+/** The percentage of each agency's staff on a day who had attended training in that fiscal year. */
+async function calculateTrainedShare(db: Db, day: Day, staff: Official[], agencyOf: (row: Official) => string | null) {
+  const entries = await db.selectFrom('officialEntry').selectAll().where('kind', '=', 'training').execute()
+  const trained = new Set(
+    entries
+      .filter(({supersededAt, removed, validFrom}) => !supersededAt && !removed && validFrom && validFrom <= day)
+      .filter(({validFrom, validTo}) => fiscalYear(validTo ?? validFrom ?? '') >= fiscalYear(day))
+      .map(({officialId}) => officialId),
+  )
+  return average(
+    staff,
+    (row) => [agencyOf(row)],
+    ({id}) => (trained.has(id) ? 100 : 0),
+  )
+}
+
 export const expectedStaffReports: ExpectedReports = {
   'roster.reports.headcount': countStaff((row) => [row.agency, row.personnelType]),
   'roster.reports.headcountAtYearEnd': {
@@ -172,6 +188,46 @@ export const expectedStaffReports: ExpectedReports = {
     account,
     calculate: async (db, today) =>
       (await readStaff(db, today)).filter((row) => levelOf(row) !== 'none').map(({id}) => id),
+  },
+  'roster.reports.averageAge': {
+    account,
+    calculate: async (db, today) =>
+      average(
+        await readStaff(db, today),
+        ({agency}) => [agency],
+        ({birthDate}) => wholeYears(birthDate, today),
+      ),
+  },
+  'roster.reports.longInPosition': {
+    account,
+    calculate: async (db, today) =>
+      (await readStaff(db, today))
+        .filter(({positionSince}) => wholeYears(positionSince ?? today, today) >= 4)
+        .map(({id}) => id),
+  },
+  'roster.reports.byYearsInPosition': countStaff(({agency, positionSince}, today) => [
+    agency,
+    positionSince && band(wholeYears(positionSince, today), [1, 2, 4, 6, 10]),
+  ]),
+  'roster.reports.trainedThisYear': {
+    account,
+    calculate: async (db, today) => calculateTrainedShare(db, today, await readStaff(db, today), ({agency}) => agency),
+  },
+  'roster.reports.trainedLastYear': {
+    account,
+    async calculate(db, today) {
+      const day = `${fiscalYear(today) - 544}-09-30`
+      const staff = (await readOfficials(db)).filter(({servesOn}) => servesOn(day))
+      return calculateTrainedShare(db, day, staff, ({agencyOn}) => agencyOn(day))
+    },
+  },
+  'movement.reports.byYear': {
+    account,
+    calculate: async (db, today) =>
+      tally(
+        (await readMovements(db, today)).filter(({servedOn}) => fiscalYear(servedOn) > fiscalYear(today) - 3),
+        ({servedOn, direction}) => [fiscalYear(servedOn), direction],
+      ),
   },
   'movement.reports.thisYear': {
     account,

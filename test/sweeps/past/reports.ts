@@ -349,7 +349,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /compliance/(rules|rules/to-read|rule-changes(/export.xlsx|/rules.zip)?) /decisions/signed
     /damrongtham/((matters|outside)(/export.xlsx)?|permissions/manuals) /duties/ethics/breaches(/export.xlsx)?
     /duties/privacy/(activities|activities/print|breaches|disposals|holds|requests|retention)
-    /integrity/((cases|complaints)(/export.xlsx)?|gift-policies|interests) /personnel/(certificates|salary-rounds/tables)
+    /integrity/((cases|complaints)(/export.xlsx)?|gift-policies|interests|penalties) /personnel/(certificates|salary-rounds/tables)
     /(personnel/(leave/records|salary-rounds/results)|duties/(development/(training|courses)|decorations/awarded))(/export.xlsx)?
     /personnel/liaison/(comparisons|letters(/export.xlsx)?) /recorded-later(/comparisons|/mine)?(/export.xlsx)?
     /audit/procedures/export.xlsx /duties/years/:id/disclosures/export.xlsx

@@ -1,6 +1,8 @@
 // The list of attendance, with a row for each member and each meeting that was held while he was a member.
+
 import {canSome, type Translate} from '#core'
 import {defineList, type ListColumn, type ListQuery, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {toFiscalYearOptions} from '#web'
 import {idFilter, readFilters, yearFilter} from '#web/fields'
@@ -9,6 +11,7 @@ import {committeeColumn, loadCommitteeFilter, meetingNumberColumn, pageByDate} f
 import {buildMeetingTabs} from '../meeting/meeting.list.ts'
 import {listYearsWithMeetings, visibleMeetings} from '../meeting/meeting.store.ts'
 import {attendancePath, meetingPath, meetingSubject} from '../meeting/meeting.ts'
+import {earliestMeetingDatesSource} from '../statistics/statistics.store.ts'
 import {type AttendanceRow, listMemberAttendance} from './attendance.store.ts'
 import {presenceTones} from './attendance.ts'
 
@@ -66,6 +69,7 @@ export const attendanceList = defineList<AttendanceRow>({
   exports: true,
   area: 'committees',
   coverage: {wholeFor: ['committee-secretary'], note: 'list.covers.committees'},
+  recordsBegin: createStartDateFinder(earliestMeetingDatesSource),
   reports: [
     {title: 'memberAttendance.reports.byMember', query: inThisFiscalYear({countBy: 'member,presence'}), keywords},
     {

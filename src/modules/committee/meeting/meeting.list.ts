@@ -1,4 +1,5 @@
 // The list of the meetings that the reader may see, the latest first.
+
 import {canSome, type Translate} from '#core'
 import {
   buildListExportEvent,
@@ -8,11 +9,13 @@ import {
   notApplicable,
   translatedCodes,
 } from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {daysBetween} from '#thai'
 import {withQuery} from '#web'
 import {idFilter, readFilters, yearFilter} from '#web/fields'
 import {committeesPath} from '../committee/committee.ts'
 import {resolutionsPath} from '../register/register.ts'
+import {earliestMeetingDatesSource} from '../statistics/statistics.store.ts'
 import {committeeColumn, loadCommitteeFilter, meetingNumberColumn, pageByDate} from './list-parts.ts'
 import {
   listPermittedCommittees,
@@ -118,6 +121,7 @@ export const meetingList = defineList<MeetingListRow>({
   pageSize: 30,
   area: 'committees',
   coverage: {wholeFor: ['committee-secretary'], note: 'list.covers.committees'},
+  recordsBegin: createStartDateFinder(earliestMeetingDatesSource),
   reports: [
     {
       title: 'meeting.reports.byQuarter',

@@ -1,12 +1,15 @@
 // The register of the resolutions that the reader may see, the latest first.
+
 import {canSome, type Translate} from '#core'
 import {defineList, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {buildTranslatedOptions} from '#web'
 import {choiceFilter, idFilter, readFilters} from '#web/fields'
 import {agendaItemKinds, agendaItemPath} from '../agenda/agenda-item.ts'
 import {committeeColumn, loadCommitteeFilter, meetingNumberColumn, pageByDate} from '../meeting/list-parts.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {formatResolutionText, hasVoteCount} from '../resolution/resolution-wording.ts'
+import {earliestMeetingDatesSource} from '../statistics/statistics.store.ts'
 import {type ResolutionRow, visibleResolutions} from './register.store.ts'
 import {buildRegisterTabs, resolutionsPath} from './register.ts'
 
@@ -65,6 +68,7 @@ export const resolutionList = defineList<ResolutionRow>({
   exports: true,
   area: 'committees',
   coverage: {wholeFor: ['committee-secretary'], note: 'list.covers.committees'},
+  recordsBegin: createStartDateFinder(earliestMeetingDatesSource),
   reports: [
     {
       title: 'resolutions.reports.byOutcome',

@@ -1,4 +1,5 @@
 // The list of the tasks that resolutions have set. A task has one row for each owner, so it counts once for every agency.
+
 import {can, canSome} from '#core'
 import {agencyColumn, findDepartedOfficialIds, type UnitDirectory, unitDirectory} from '#modules/personnel'
 import {
@@ -9,12 +10,14 @@ import {
   notApplicable,
   translatedCodes,
 } from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {daysBetween} from '#thai'
 import {buildTranslatedOptions, withQuery} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {assignedTaskPath, isOwnerKnownUnitOrOfficial} from '../assignment/assignment.ts'
 import {committeeColumn} from '../meeting/list-parts.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
+import {earliestMeetingDatesSource} from '../statistics/statistics.store.ts'
 import {classifyTaskTimeliness, taskTimelinessStatuses} from '../statistics/statistics.ts'
 import {listVisibleResolutionTasks, type ResolutionTaskRow} from './register.store.ts'
 import {buildRegisterTabs, resolutionsPath, resolutionTaskPath, resolutionTasksPath} from './register.ts'
@@ -96,6 +99,7 @@ export const resolutionTaskList = defineList<Row>({
   area: 'committees',
   coverage: {wholeFor: ['committee-secretary'], note: 'list.covers.committees'},
   liftedDefaults: {show: ['doneOn', 'timeliness']},
+  recordsBegin: createStartDateFinder(earliestMeetingDatesSource),
   reports: [
     {
       title: 'resolutions.reports.notCarriedOut',

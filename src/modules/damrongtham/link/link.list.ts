@@ -1,10 +1,13 @@
 // The list of the referrals that the user may open. An agency has only those that were sent to it.
+
 import {type Ability, canSome} from '#core'
 import {type UnitDirectory, unitColumn, unitDirectory} from '#modules/personnel'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {daysBetween} from '#thai'
 import {buildTranslatedOptions, withQuery} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
+import {centreRecordKeepingStartSource} from '../records-begin.store.ts'
 import {referralRecipientUnitKinds} from './letter.ts'
 import {type ListedReferral, listFilteredReferrals, type ReferralListFilter, referralListFilters} from './link.store.ts'
 import {
@@ -79,6 +82,7 @@ export const referralList = defineList<ListedReferral>({
   exports: false,
   area: 'complaints',
   liftedDefaults: {show: ['receivedOn', 'reportedOn', 'daysToAnswer']},
+  recordsBegin: createStartDateFinder(centreRecordKeepingStartSource),
   reports: [
     {title: 'link.reports.overdue', query: {countBy: 'agency,daysOverdue:band'}, keywords, allows: isInsideOffice},
     {

@@ -1,12 +1,15 @@
 // The list of the centre's matters, the newest first, and the results of a search by petitioner.
+
 import {canSome} from '#core'
 import {unitDirectory} from '#modules/personnel'
 import {buildListExportEvent, defineList, type ListRequest, type OpenedList} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import {centreTabs} from '../desk/tabs.ts'
 import {newMatterPath} from '../entry/entry.ts'
 import {matterPath, matterSubject, mattersPath} from '../matter/matter.ts'
 import {loadCentreOptionLists} from '../option-lists.ts'
+import {centreRecordKeepingStartSource} from '../records-begin.store.ts'
 import {buildMatterFilters} from './list.page.ts'
 import {type ListedMatter, listAllMatchingMatters, listMattersOnPage} from './list.store.ts'
 import {matterPageSize, parseMatterListQuery} from './list.ts'
@@ -46,6 +49,7 @@ export const matterList = defineList<ListedMatter>({
   view: 'damrongtham/list/index',
   pageSize: matterPageSize,
   area: 'complaints',
+  recordsBegin: createStartDateFinder(centreRecordKeepingStartSource),
   reports: [
     {title: 'desk.reports.byTopicAndDistrict', query: {...receivedThisYear, countBy: 'topic,district'}, keywords},
     {title: 'desk.reports.byMonth', query: {'in.receivedOn': 'last12Months', countBy: 'receivedOn:month'}, keywords},

@@ -1,11 +1,14 @@
 // The list of the mobile unit's outings in a fiscal year, or in all years.
+
 import {canSome} from '#core'
 import {pluckIds} from '#lib'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import {loadPriorYearBacklogCard} from '#web'
 import {readYearFilter} from '#web/fields'
 import {centreTabs} from '../desk/tabs.ts'
+import {centreRecordKeepingStartSource} from '../records-begin.store.ts'
 import {outingName, outingYearPath, sumOutings} from './outing.page.ts'
 import {listEarlierUnreportedOutings, listFiscalYearOutings, listOutingMatters, outings} from './outing.store.ts'
 import {
@@ -62,6 +65,7 @@ export const outingList = defineList<ListedOuting>({
   view: 'damrongtham/mobile/index',
   area: 'complaints',
   liftedDefaults: {year: 'dates'},
+  recordsBegin: createStartDateFinder(centreRecordKeepingStartSource),
   async open(request) {
     const {deps, ability, query, today, t} = request
     const {db} = deps

@@ -1,11 +1,14 @@
 // The lists of permit applications and of citizens' manuals.
+
 import {canSome} from '#core'
 import {idPattern} from '#lib'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {daysBetween, sortInThaiOrder} from '#thai'
 import {buildTranslatedOptions} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {matterNumber} from '../matter/matter.ts'
+import {centreRecordKeepingStartSource} from '../records-begin.store.ts'
 import {buildPermitTabs, permitListCrumb} from './permission.page.ts'
 import {type ListedPermitRequest, permitManuals, selectListedPermitRequests} from './permission.store.ts'
 import {
@@ -63,6 +66,7 @@ export const permitRequestList = defineList<ListedPermitRequest>({
   exports: false,
   area: 'complaints',
   liftedDefaults: {show: ['decidedOn', 'daysToDecide']},
+  recordsBegin: createStartDateFinder(centreRecordKeepingStartSource),
   open(request) {
     const {deps, ability, query, t} = request
     const shelf = readFilters(query, {show: choiceFilter(shelves)}).show ?? 'open'

@@ -1,6 +1,9 @@
 // The courses of the development plans of all years, the latest first.
+
 import {canSome} from '#core'
 import {defineList, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
+import {developmentRecordKeepingStartSource} from '../records-begin.store.ts'
 import {developmentPath} from '../year/year.ts'
 import {listCoursesWithAttendance} from './course.store.ts'
 import {type Course, courseBadge, coursePath, courseProviders, courseSubject, coursesPath} from './course.ts'
@@ -14,6 +17,7 @@ export const courseList = defineList<Row>({
   isGrouped: true,
   exports: {allows: (ability) => canSome(ability, 'edit', courseSubject)},
   area: 'people',
+  recordsBegin: createStartDateFinder(developmentRecordKeepingStartSource),
   reports: [
     {
       title: 'course.reports.cost',

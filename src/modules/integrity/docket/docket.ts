@@ -19,6 +19,7 @@ export const docketLettersMatter = 'integrity-letters'
 
 export const complaintsPath = '/integrity/complaints'
 export const disciplinaryCasesPath = '/integrity/cases'
+export const penaltiesPath = '/integrity/penalties'
 export const docketPath = (id: string): string => `/integrity/dockets/${id}`
 export const docketStepPath = (docketId: string, stepId: string): string => `${docketPath(docketId)}/steps/${stepId}`
 export const newStepPath = (docketId: string, kind: string, accusedId: string | null = null): string =>

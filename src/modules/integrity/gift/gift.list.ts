@@ -1,4 +1,5 @@
 // The list of the gift declarations that the user may read.
+
 import {canSome} from '#core'
 import {sumCounts} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
@@ -12,9 +13,11 @@ import {
   notApplicable,
   translatedCodes,
 } from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import {toFiscalYearOptions, withQuery} from '#web'
 import {readYearFilter} from '#web/fields'
+import {giftRecordsStartDateSource} from '../records-begin.store.ts'
 import {getGiftProgress, giftBadge, giftProgressCodes, giftTabs} from './gift.page.ts'
 import {findFirstGiftDate, listVisibleGifts} from './gift.store.ts'
 import {giftName, giftOutcomes, giftPath, giftSubject, giftsPath, giverTypes} from './gift.ts'
@@ -71,6 +74,7 @@ export const giftList = defineList<GiftTable>({
   area: 'complaints',
   coverage: {wholeFor: ['governor', 'hr-head', 'hr-officer'], note: 'list.covers.readable'},
   liftedDefaults: {year: 'dates'},
+  recordsBegin: createStartDateFinder(giftRecordsStartDateSource),
   reports: [
     {
       title: 'gift.reports.byOutcome',

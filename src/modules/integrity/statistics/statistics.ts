@@ -47,7 +47,7 @@ export type DocketStatisticsInput = Pick<DocketTable, 'category' | 'channel' | '
 }
 
 /** Finds the penalty order that has not been replaced, quashed or cancelled. */
-const findEffectivePenalty = (whose: AccusedProceedings): DocketStep<'penalty-ordered'> | undefined =>
+export const findEffectivePenalty = (whose: AccusedProceedings): DocketStep<'penalty-ordered'> | undefined =>
   listStepsInCurrentProceedings(whose, 'penalty-ordered', 'penalty-cancelled', 'appeal-decided').reduce<
     DocketStep<'penalty-ordered'> | undefined
   >((order, step) => {

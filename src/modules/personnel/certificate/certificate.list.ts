@@ -1,9 +1,12 @@
 // The certificates that HR has to issue, and those already answered.
+
 import {canSome} from '#core'
 import {defineList, instantValues, notApplicable, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {buildTranslatedOptions, withQuery} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
+import {personnelRecordsStartDateSource} from '../records-begin.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {certificateItem} from './certificate.page.ts'
 import {formatCertificateNumber} from './certificate.paper.ts'
@@ -21,6 +24,7 @@ export const certificateList = defineList<CertificateRow>({
   area: 'people',
   coverage: {wholeFor: ['hr-head', 'hr-officer'], note: 'list.covers.readable'},
   liftedDefaults: {state: ['issuedOn']},
+  recordsBegin: createStartDateFinder(personnelRecordsStartDateSource),
   async open({deps: {db}, ability, query, lang, t}) {
     const {state = 'waiting'} = readFilters(query, {state: choiceFilter([...states, 'all'])})
     const read = (before: string | null, most: number) =>

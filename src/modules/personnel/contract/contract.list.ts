@@ -158,7 +158,7 @@ export const contractList = defineList<Row>({
       ],
       page: () => ({
         above: [{label: t('personnel.official.list.title'), href: officialsPath}],
-        lead: t(`personnel.contract.sentence.${tab}`, {count: counts[tab]}),
+        lead: t(unit ? 'list.selected' : `personnel.contract.sentence.${tab}`, {count: counts[tab]}),
         add: canDraft && {label: t('personnel.contract.add'), href: `${ordersPath}/new`},
         tabs: contractTabs.map((each) => ({
           label: t('personnel.contract.tab', {tab: t(`personnel.contract.${each}`), count: counts[each]}),

@@ -1,7 +1,10 @@
 // The Civil Service Commission's letters, with those that await an answer first.
+
 import {canSome, type Translate} from '#core'
 import {defineList, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import type {Day} from '#thai'
+import {personnelRecordsStartDateSource} from '../records-begin.store.ts'
 import {createUnitExportEventBuilder, resolveExportUnitId, unitDirectory} from '../unit/unit-directory.ts'
 import {commissionLetterPath, commissionLetters, commissionLettersPath, liaisonSectionHeader} from './liaison.ts'
 import type {CommissionLetter} from './tables.ts'
@@ -26,6 +29,7 @@ export const commissionLetterList = defineList<CommissionLetter>({
   isGrouped: true,
   exports: true,
   area: 'people',
+  recordsBegin: createStartDateFinder(personnelRecordsStartDateSource),
   async open({deps: {db}, ability, today, t}) {
     const column = (
       name: 'title' | 'number' | 'datedOn' | 'dueOn' | 'answerer' | 'answeredOn',

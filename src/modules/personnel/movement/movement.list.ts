@@ -1,6 +1,8 @@
 // The list of those who have joined or left, the latest first.
+
 import {canSome} from '#core'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {fullName} from '#thai'
 import {choiceFilter, readFilters} from '#web/fields'
 import {exportMovementsJob} from '../abilities.ts'
@@ -8,6 +10,7 @@ import {agencyColumn, personnelCoverage, rankedLevelNames} from '../list-columns
 import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
 import {listUnitAndSubunitIds, resolveOfficialScope} from '../official/list/list.ts'
 import {civilServant, formatPositionLevel, officialPath, officialsPath, personnelTypes} from '../official/official.ts'
+import {personnelRecordsStartDateSource} from '../records-begin.store.ts'
 import {createFieldCheck} from '../roster/columns.ts'
 import {listReadableUnitOptions} from '../roster/roster.filter.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
@@ -77,6 +80,7 @@ export const movementList = defineList<Movement>({
   exports: {allows: (ability) => canSome(ability, 'export', 'Official'), job: exportMovementsJob},
   area: 'people',
   coverage: personnelCoverage,
+  recordsBegin: createStartDateFinder(personnelRecordsStartDateSource),
   reports: [
     {
       title: 'movement.reports.thisYear',
@@ -87,6 +91,11 @@ export const movementList = defineList<Movement>({
       title: 'movement.reports.byAgency',
       query: {'in.servedOn': 'thisFiscalYear', countBy: 'agency,direction'},
       keywords: 'เข้าออก turnover',
+    },
+    {
+      title: 'movement.reports.byYear',
+      query: {'in.servedOn': 'last3FiscalYears', countBy: 'servedOn,direction'},
+      keywords: 'เข้าออก รายปี ลาออก โอน ย้าย เทียบปีก่อน turnover resigned transferred',
     },
     {
       title: 'movement.reports.leavers',

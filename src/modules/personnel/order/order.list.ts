@@ -1,4 +1,5 @@
 // The list of personnel orders, the latest recorded first.
+
 import {type Ability, canSome, type Reader, type Translate} from '#core'
 import {pluckIds} from '#lib'
 import {
@@ -11,10 +12,12 @@ import {
   readPages,
   translatedCodes,
 } from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {fullName} from '#thai'
 import {buildTranslatedOptions} from '#web'
 import {loadVisibleOfficialNames} from '../position/position.store.ts'
 import {decodeKeysetCursor, encodeKeysetCursor} from '../position/position-list.ts'
+import {personnelRecordsStartDateSource} from '../records-begin.store.ts'
 import {createUnitExportEventBuilder, resolveExportUnitId, unitDirectory} from '../unit/unit-directory.ts'
 import {findUndoingOrders} from './effect/effect.replaced.store.ts'
 import {countOrders, listOrderNumberYears, listOrders, loadUndoingOrderNames} from './list/list.store.ts'
@@ -166,6 +169,7 @@ export const orderList = defineList<ListedOrder>({
   exports: true,
   area: 'people',
   coverage: {wholeFor: ['hr-head', 'hr-officer'], note: 'list.covers.readable'},
+  recordsBegin: createStartDateFinder(personnelRecordsStartDateSource),
   reports: [
     byKindAndQuarter('order.reports.thisYear', 'thisFiscalYear'),
     byKindAndQuarter('order.reports.lastYear', 'lastFiscalYear'),
@@ -175,6 +179,7 @@ export const orderList = defineList<ListedOrder>({
     const {db} = deps
     const filter = readOrderFilter(query)
     const columns = buildColumns(request)
+    const isFiltered = [filter.text, filter.year, filter.officialId, ...Object.values(filter.only)].some(Boolean)
     const mayDraft = canSome(ability, 'draft', 'Order')
     async function readRows({after}: ListQuery, limit: number) {
       const rows = await listOrders(db, ability, filter, {from: decodeKeysetCursor(after), limit: limit + 1})
@@ -205,7 +210,7 @@ export const orderList = defineList<ListedOrder>({
         test: ({state}) => state !== 'in-force' && state !== 'applied',
       },
       page: ({total}) => ({
-        lead: t('order.list.sentence', {count: total ?? 0}),
+        lead: t(isFiltered ? 'list.selected' : 'order.list.sentence', {count: total ?? 0}),
         add: mayDraft && {label: t('order.draft.title'), href: `${ordersPath}/new`},
         links: [
           mayDraft && {label: t('newcomer.form.draft.title'), href: appointNewcomerPath},

@@ -208,6 +208,8 @@ export const positionList = defineList<PositionWithHolders>({
     const params = await parsePositionListRequest(deps, query)
     const {filter, directory, asks} = params
     const columns = buildColumns(directory, request)
+    const isFiltered =
+      Boolean(filter.unit || filter.ministry || filter.text) || Object.values(filter.only).some(Boolean)
     const mayEdit = canSome(ability, 'edit', 'Position')
     return {
       columns,
@@ -237,7 +239,7 @@ export const positionList = defineList<PositionWithHolders>({
       search: {hint: 'position.list.search', isOwn: true},
       filters: () => loadFilters(request, params),
       page: ({total}) => ({
-        lead: t('position.list.sentence', {count: total ?? 0}),
+        lead: t(isFiltered ? 'list.selected' : 'position.list.sentence', {count: total ?? 0}),
         add: mayEdit && {label: t('position.verb.new'), href: `${positionsPath}/new`},
         links: [mayEdit && {label: t('positionImport.title'), href: positionImportsPath}],
         tabs: buildPositionTabs('list', {unit: filter.unit, kind: filter.only.kind ?? ''}, t),

@@ -151,7 +151,10 @@ export const probationList = defineList<Row>({
       ],
       page: () => ({
         above: [{label: t('personnel.official.list.title'), href: officialsPath}],
-        lead: t('personnel.probation.sentence', {count: all.length, overdue: inTab('overdue').length}),
+        lead:
+          unit || tab !== 'all'
+            ? t('list.selected', {count: inTab(tab).length})
+            : t('personnel.probation.sentence', {count: all.length, overdue: inTab('overdue').length}),
         links: [{label: t('personnel.probation.byUnit'), href: withQuery(probationsPath, {countBy: 'agency,state'})}],
         tabs: probationTabs.map((each) => ({
           label: t('personnel.contract.tab', {tab: labelOf(each), count: inTab(each).length}),

@@ -119,6 +119,7 @@ async function loadPageParts(request: ListRequest, question: RetirementQuery, ye
       : t('personnel.retirement.range', {from: from ?? 0, to: to ?? 0})
   const some =
     count > 0 && canSome(ability, 'read', 'Order') ? await countRetirementsWithOrder(deps.db, ability, question) : null
+  const isFiltered = question.units !== null || Object.values(question.only).some(Boolean)
   const earlier = from ? await loadUnrecordedCard(request, question, from) : null
   const tableLink = (by: string) => ({
     label: t(`personnel.retirement.by.${by}`),
@@ -128,7 +129,10 @@ async function loadPageParts(request: ListRequest, question: RetirementQuery, ye
   return {
     above: [{label: t('personnel.official.list.title'), href: officialsPath}],
     lead: [
-      t(from ? 'personnel.retirement.sentence' : 'personnel.retirement.selected', {count, range}),
+      t(isFiltered ? 'list.selected' : from ? 'personnel.retirement.sentence' : 'personnel.retirement.selected', {
+        count,
+        range,
+      }),
       ...(some === null ? [] : [t('personnel.retirement.ordered', {some, others: count - some})]),
     ].join(' · '),
     links: [
@@ -173,9 +177,8 @@ export const retirementList = defineList<Row>({
     const {db} = deps
     const upcoming = listUpcomingRetirementYears(today)
     // A filter by date replaces the default of ten years.
-    const implied: ListQuery =
-      !query.year && listFilteredColumnNames(query).some((name) => dateColumns.includes(name)) ? {year: 'all'} : {}
-    const {year, unit, only} = readRetirementFilter({...query, ...implied}, upcoming)
+    const isByDate = listFilteredColumnNames(query).some((name) => dateColumns.includes(name))
+    const {year, unit, only} = readRetirementFilter(isByDate && !query.year ? {...query, year: 'all'} : query, upcoming)
     const years = year === 'all' ? null : year ? [year] : upcoming
     const directory = await unitDirectory(db)
     const question: RetirementQuery = {
@@ -209,7 +212,6 @@ export const retirementList = defineList<Row>({
         return withDetails((await readPage({}, total)).rows, columnNames)
       },
       withDetails,
-      implied,
       shown: ['name', 'positionTitle', 'level', 'agency', 'kind', 'retiresOn', 'order'],
       href: ({id}) => officialPath(id),
       filters: () => [
@@ -220,7 +222,7 @@ export const retirementList = defineList<Row>({
             ...upcoming.map((each) => ({value: String(each), label: t('date.fy', {year: each})})),
             {value: 'all', label: t('personnel.retirement.allYears')},
           ],
-          blank: 'personnel.retirement.ahead',
+          ...(!isByDate && {blank: 'personnel.retirement.ahead'}),
         },
         ...listPositionFilters(ability, directory, unit),
       ],

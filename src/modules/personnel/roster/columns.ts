@@ -6,6 +6,7 @@ import {formatHighestEducation, getHighestEducationLevel} from '../entry/educati
 import type {PersonnelEntry} from '../entry/entry.ts'
 import type {ServiceChange} from '../movement/movement.ts'
 import {resolveOfficialScope} from '../official/list/list.ts'
+import {civilServant} from '../official/official.ts'
 import {isDepartedStatus, notAppointedStatus} from '../official/official-status.ts'
 import {resolveOfficialSex} from '../official/sex.ts'
 import {
@@ -102,6 +103,16 @@ function levelSinceOf(row: RosterRow, {postings}: RosterCellContext): Day | null
   return findLevelSince(inForce, row)
 }
 
+/** Counts the whole years since a day, for somebody who is still in service. */
+function yearsSince(since: Day | null, row: RosterRow, {day}: RosterCellContext): RosterValue {
+  if (isDepartedStatus(row.status)) return notApplicable
+  return since === null ? null : yearsBetween(since, day)
+}
+
+/** Returns 100 or 0, so that the average of a group is the percentage of its staff who were trained. */
+const trainedInYearOf = (row: RosterRow, {day, lastTrainedOn}: RosterCellContext): number =>
+  (lastTrainedOn(row) ?? '') >= fiscalYearStart(fiscalYearOf(day)) ? 100 : 0
+
 const ofRetirement = (of: Column['of']): Column => ({
   field: 'retiresOn',
   reads: ['retiresOn', 'enteredOn', 'status'],
@@ -131,6 +142,20 @@ const declared = {
   service: {field: 'enteredOn', reads: ['enteredOn'], needs: 'statuses', of: serviceOf},
   positionSince: ofRow('positionSince'),
   levelSince: {field: 'positionSince', reads: ['positionType', 'positionLevel'], needs: 'postings', of: levelSinceOf},
+  yearsInPosition: {
+    field: 'positionSince',
+    reads: ['positionSince', 'status'],
+    of: (row, facts) => yearsSince(row.positionSince, row, facts),
+  },
+  yearsInLevel: {
+    field: 'positionSince',
+    reads: ['personnelType', 'positionType', 'positionLevel', 'status'],
+    needs: 'postings',
+    of: (row, facts) =>
+      row.positionLevel === null && row.personnelType !== civilServant
+        ? notApplicable
+        : yearsSince(levelSinceOf(row, facts), row, facts),
+  },
   retiresOn: ofRetirement(retirementOf),
   lastDay: ofRetirement(lastDayOf),
   retirementYear: ofRetirement(retirementYearOf),
@@ -140,6 +165,7 @@ const declared = {
   education: ofEducation((row, {degrees}) => formatHighestEducation(row.education, degrees(row))),
   degrees: ofEducation(degreesOf),
   lastTrainedOn: {field: 'training', reads: [], needs: 'trainings', of: (row, {lastTrainedOn}) => lastTrainedOn(row)},
+  trainedInYear: {field: 'training', reads: [], needs: 'trainings', of: trainedInYearOf},
   phone: ofRow('phone'),
   email: ofRow('email'),
   salary: {field: 'salary', reads: ['salary'], of: ({salary}) => (salary === null ? null : Number(salary))},

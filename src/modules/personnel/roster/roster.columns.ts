@@ -4,7 +4,7 @@ import {createObjectCache} from '#lib'
 import {type ListColumn, translatedCodes} from '#services/lists'
 import {type Lang, maskNationalId} from '#thai'
 import {educationLevels} from '../entry/education.ts'
-import {agencyColumn, rankedLevelNames} from '../list-columns.ts'
+import {agencyColumn, ownUnitLabel, rankedLevelNames} from '../list-columns.ts'
 import {leavingReasons} from '../movement/movement.ts'
 import {civilServant, formatPositionLevel, personnelTypes} from '../official/official.ts'
 import {atWorkStatus, officialStatuses} from '../official/official-status.ts'
@@ -59,6 +59,7 @@ function buildPositionColumns(directory: UnitDirectory, t: Translate): Column[] 
       ...named('unit'),
       value: (row) => row.unitId,
       valueLabel: (id) => directory.get(id)?.label ?? t('roster.unrecorded'),
+      groupLabel: ownUnitLabel(directory, t),
       isSelfExplanatory: true,
     },
     {
@@ -76,6 +77,7 @@ function buildFileColumns(names: readonly FileColumnName[], isExport: boolean, t
   const day = {kind: 'day'} as const
   const years = {kind: 'number', averagedOnly: true} as const
   const levels = translatedCodes(educationLevels, 'entry.value.educationLevel', t)
+  const describeTraining = (percent: string) => t(percent === '100' ? 'roster.trained' : 'roster.notTrained')
   const options: Record<FileColumnName, Partial<Column>> = {
     sex: {order: sexes},
     birthDate: {...day, sortOnly: true},
@@ -84,6 +86,8 @@ function buildFileColumns(names: readonly FileColumnName[], isExport: boolean, t
     service: {...years, bands: [5, 10, 15, 20, 25, 30, 35]},
     positionSince: day,
     levelSince: day,
+    yearsInPosition: {...years, bands: [1, 2, 4, 6, 10]},
+    yearsInLevel: {...years, bands: [1, 2, 4, 6, 10]},
     // The first day of retirement is in the fiscal year after the one in which the official retires.
     retiresOn: {...day, sortOnly: true},
     lastDay: {...day, sortOnly: true},
@@ -101,6 +105,12 @@ function buildFileColumns(names: readonly FileColumnName[], isExport: boolean, t
     education: {},
     degrees: {sortOnly: true},
     lastTrainedOn: {...day, unrecordedLabel: t('roster.neverTrained')},
+    trainedInYear: {
+      kind: 'number',
+      averagedOnly: true,
+      format: (percent) => describeTraining(String(percent)),
+      valueLabel: describeTraining,
+    },
     phone: {sortOnly: true, width: 'nowrap'},
     email: {sortOnly: true},
     salary: {kind: 'money', bands: [15_000, 20_000, 30_000, 40_000, 50_000, 60_000]},

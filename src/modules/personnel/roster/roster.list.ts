@@ -20,7 +20,12 @@ import {canListMovements, movementsPath} from '../movement/movement.ts'
 import {officialFilterToParams, officialListPageSize, parseOfficialListFilter} from '../official/list/list.ts'
 import {asOfDatesToQueryParams, buildAsOfBanner} from '../official/moment/moment.page.ts'
 import {officialPath, officialsPath, personnelWorkbookPath} from '../official/official.ts'
-import {allStatusesFilterValue, inServiceStatusFilterValue, studyLeaveStatus} from '../official/official-status.ts'
+import {
+  allStatusesFilterValue,
+  inServiceStatusFilterValue,
+  officialStatuses,
+  studyLeaveStatus,
+} from '../official/official-status.ts'
 import {probationsPath} from '../probation/probation.ts'
 import {retirementsPath} from '../retirement/retirement-filter.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
@@ -70,13 +75,13 @@ async function resolveFilter(request: ListRequest, query: ListQuery) {
   }
 }
 
-function describeList(
-  {t}: ListRequest,
-  {indexed, moment}: RosterFilter,
-  directory: UnitDirectory,
-  count: number | null,
-) {
+function describeList({t}: ListRequest, filter: RosterFilter, directory: UnitDirectory, count: number | null) {
+  const {indexed, moment} = filter
   const {only, unit, text} = indexed
+  const hasOneStatus = officialStatuses.some((status) => status === only.status)
+  // The sentences below name no other filter, and would present these rows as the whole staff.
+  if (hasOneStatus || only.positionType || only.positionLevel || listFileFilterColumns(filter).length > 0)
+    return count === null ? null : t('list.selected', {count})
   const kind = only.personnelType ?? t('personnel.official.list.everybody')
   const who = only.status === inServiceStatusFilterValue ? t('personnel.official.list.inService', {who: kind}) : kind
   const where = unit === '' ? t('personnel.official.list.yourUnits') : (directory.get(unit)?.label ?? '')
@@ -152,6 +157,9 @@ const report = (title: string, query: Report['query'], keywords: string, ...colu
   allows: (ability) => columns.every((name) => canReadRosterColumn(ability, name)),
 })
 
+const trainedByAgency = {countBy: 'agency', measure: 'avg:trainedInYear'}
+const trainingKeywords = 'ฝึกอบรม สัดส่วน ไม่ได้อบรม พัฒนาบุคลากร training coverage percent'
+
 export const staffList = defineList<StaffRow>({
   path: officialsPath,
   title: 'personnel.official.list.title',
@@ -171,6 +179,7 @@ export const staffList = defineList<StaffRow>({
     ),
     report('roster.reports.byLevel', {countBy: 'level'}, 'ชำนาญการ grade'),
     report('roster.reports.byAge', {countBy: 'age:band,sex'}, 'ชาย หญิง โครงสร้างอายุ gender', 'age', 'sex'),
+    report('roster.reports.averageAge', {countBy: 'agency', measure: 'avg:age'}, 'อายุเฉลี่ย mean age', 'age'),
     report('roster.reports.byService', {countBy: 'service:band,kind'}, 'อายุงาน seniority tenure', 'service'),
     report('roster.reports.byEducation', {countBy: 'educationLevel,kind'}, 'วุฒิ ปริญญา degree', 'educationLevel'),
     report('roster.reports.salaries', {countBy: 'agency', measure: 'sum:salary'}, 'งบบุคลากร ค่าจ้าง payroll', 'salary'),
@@ -179,6 +188,25 @@ export const staffList = defineList<StaffRow>({
       {'not.level': noLevel, columns: 'positionTitle,level,agency', sort: 'levelSince'},
       'เลื่อนระดับ อาวุโส promotion',
       'levelSince',
+    ),
+    report(
+      'roster.reports.longInPosition',
+      {'from.yearsInPosition': '4', columns: 'positionTitle,level,agency,positionSince', sort: '-yearsInPosition'},
+      'ตำแหน่งเดิมเกิน 4 ปี สี่ปี สับเปลี่ยน หมุนเวียน rotation four years',
+      'yearsInPosition',
+    ),
+    report(
+      'roster.reports.byYearsInPosition',
+      {countBy: 'agency,yearsInPosition:band'},
+      'ตำแหน่งเดิม สับเปลี่ยน หมุนเวียน rotation',
+      'yearsInPosition',
+    ),
+    report('roster.reports.trainedThisYear', trainedByAgency, trainingKeywords, 'trainedInYear'),
+    report(
+      'roster.reports.trainedLastYear',
+      (today) => ({asOf: fiscalYearEnd(fiscalYearOf(today) - 1), ...trainedByAgency}),
+      trainingKeywords,
+      'trainedInYear',
     ),
   ],
   async open(request) {

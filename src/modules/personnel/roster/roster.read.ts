@@ -62,7 +62,8 @@ const none: readonly never[] = []
 
 /** Replaces the salary and the date of the position with those of another day. */
 async function applyDatedFields({db}: Deps, rows: readonly StaffRow[], names: readonly FileColumnName[], day: Day) {
-  const fields = (['salary', 'positionSince'] as const).filter((name) => names.includes(name))
+  const read = listReadFields(names)
+  const fields = (['salary', 'positionSince'] as const).filter((field) => read.includes(field))
   if (fields.length === 0) return
   const ids = pluckIds(rows)
   if (!(await loadOrdersOverlay(db, day))) {

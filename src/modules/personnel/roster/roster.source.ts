@@ -36,6 +36,7 @@ export async function listRosterNotes(request: ListRequest, filter: RosterFilter
   const day = filter.moment?.asOf ?? today
   return [
     ...(columnNames.includes('age') && !canReadRosterColumn(ability, 'birthDate') ? [t('roster.note.age')] : []),
+    ...(columnNames.includes('trainedInYear') ? [t('roster.note.trained', {day})] : []),
     ...(day !== today && columnNames.length > 0 ? [t('roster.note.undated')] : []),
     ...(excludesRetirees(filter, today) && columnNames.length > 0 ? [t('roster.note.ahead')] : []),
     ...(day < today ? await listMovedOutNotes(deps.db, ability, day, t) : []),

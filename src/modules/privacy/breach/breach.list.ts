@@ -1,4 +1,5 @@
 // The list of personal data breaches, the newest first.
+
 import {canSome} from '#core'
 import {
   defineList,
@@ -8,8 +9,10 @@ import {
   notApplicable,
   translatedCodes,
 } from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {bangkokDay} from '#thai'
 import {privacyCrumb} from '../privacy.ts'
+import {privacyRecordsStartDateSource} from '../records-begin.store.ts'
 import {breachProgressTones, getBreachProgress} from './breach.page.ts'
 import {breaches} from './breach.store.ts'
 import {type BreachTable, breachesPath, breachPath, breachSubject} from './breach.ts'
@@ -45,6 +48,7 @@ export const breachList = defineList<BreachTable>({
   isGrouped: true,
   exports: false,
   area: 'governance',
+  recordsBegin: createStartDateFinder(privacyRecordsStartDateSource),
   open(request) {
     const {deps, ability, t} = request
     return {

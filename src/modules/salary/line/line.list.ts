@@ -1,16 +1,21 @@
 // The salary increases in force, with a row for each official and round.
 
-import {canSome, type Translate} from '#core'
+import {canSome} from '#core'
 import {appraisedStaffKinds, getAppraisalScheme} from '#modules/performance'
 import {agencyColumn, nameColumn, personnelCoverage, type UnitDirectory, unitDirectory} from '#modules/personnel'
-import {defineList, type ListColumn, pageByOffset, translatedCodes} from '#services/lists'
-import {formatDay} from '#thai'
+import {defineList, type ListColumn, type ListRequest, pageByOffset, translatedCodes} from '#services/lists'
+import {type Day, formatDay, isDay} from '#thai'
 import {choiceFilter, readFilters} from '#web/fields'
 import {roundsCrumb, salaryLinePath, salaryLinesPath} from '../round/round.ts'
 import {eligibilityVerdicts} from '../tables.ts'
 import {listOrderedLines, listOrderedRoundDates, type OrderedLine} from './list.store.ts'
 
-function buildColumns(directory: UnitDirectory, grades: string[], t: Translate): ListColumn<OrderedLine>[] {
+function buildColumns(
+  directory: UnitDirectory,
+  grades: string[],
+  days: Day[],
+  {lang, t}: ListRequest,
+): ListColumn<OrderedLine>[] {
   const money = (name: 'salary' | 'raised' | 'specialPay'): ListColumn<OrderedLine> => ({
     name,
     label: t(`salaryLine.field.${name}`),
@@ -21,6 +26,13 @@ function buildColumns(directory: UnitDirectory, grades: string[], t: Translate):
     {...nameColumn<OrderedLine>(t), width: 'wide'},
     agencyColumn<OrderedLine>(directory, (row) => row.unitId, t),
     {name: 'effectiveOn', label: t('salaryRound.field.effectiveOn'), kind: 'day', value: (row) => row.effectiveOn},
+    {
+      name: 'round',
+      label: t('salaryRound.field.round'),
+      value: (row) => row.effectiveOn,
+      valueLabel: (day) => (isDay(day) ? formatDay(day, lang, 'short') : day),
+      order: days.toSorted(),
+    },
     {name: 'staffKind', label: t('salaryRound.field.staffKind'), value: (row) => row.staffKind},
     {name: 'pool', label: t('salaryLine.field.poolId'), value: (row) => row.pool},
     {
@@ -56,6 +68,8 @@ function buildColumns(directory: UnitDirectory, grades: string[], t: Translate):
   ]
 }
 
+const roundKeywords = 'ขึ้นเงินเดือน เปรียบเทียบรอบ เมษายน ตุลาคม เปอร์เซ็นต์ raise compare April October'
+
 export const salaryIncreaseList = defineList<OrderedLine>({
   path: salaryLinesPath,
   title: 'salaryLine.list.title',
@@ -71,8 +85,26 @@ export const salaryIncreaseList = defineList<OrderedLine>({
       query: {countBy: 'agency', measure: 'sum:cost'},
       keywords: 'ขึ้นเงินเดือน เลื่อนขั้น วงเงิน งบประมาณ raise pay budget',
     },
+    {
+      title: 'salaryLine.reports.percentByRound',
+      query: {round: 'all', countBy: 'round,staffKind', measure: 'avg:percent'},
+      keywords: roundKeywords,
+    },
+    {
+      title: 'salaryLine.reports.costByRound',
+      query: {round: 'all', countBy: 'round,staffKind', measure: 'sum:cost'},
+      keywords: roundKeywords,
+    },
   ],
-  async open({deps: {db}, ability, query, lang, today, t}) {
+  async open(request) {
+    const {
+      deps: {db},
+      ability,
+      query,
+      lang,
+      today,
+      t,
+    } = request
     const grades = appraisedStaffKinds.flatMap((kind) => getAppraisalScheme(kind, today).bands.map(({grade}) => grade))
     const days = await listOrderedRoundDates(db, ability)
     const {round = days[0] ?? 'all'} = readFilters(query, {round: choiceFilter([...days, 'all'])})
@@ -81,7 +113,7 @@ export const salaryIncreaseList = defineList<OrderedLine>({
     const options = days.map((value) => ({value, label: formatDay(value, lang, 'short')}))
     return {
       ...(day && {title: t('salaryLine.list.titleOn', {day})}),
-      columns: buildColumns(await unitDirectory(db, day ?? undefined), grades, t),
+      columns: buildColumns(await unitDirectory(db, day ?? undefined), grades, days, request),
       shown: ['name', 'agency', 'effectiveOn', 'grade', 'percent', 'raised', 'specialPay'],
       ...pageByOffset(read),
       href: ({id}) => salaryLinePath(id),

@@ -51,6 +51,7 @@ export const integrityRouteAccess: Record<string, RouteAccess> = {
   'GET /integrity/complaints/export.xlsx': hasLists,
   'GET /integrity/cases': hasLists,
   'GET /integrity/cases/export.xlsx': hasLists,
+  'GET /integrity/penalties': hasLists,
   'GET /integrity/own': 'everybody',
   'GET /integrity/own/:step': 'everybody',
   ...form('/integrity/dockets/:id/accused/new'),

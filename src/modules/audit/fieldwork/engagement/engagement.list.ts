@@ -1,12 +1,15 @@
 // The list of a year's engagements, with the items of its plan that have not begun and the work left from earlier years.
+
 import {can, canSome, type Translate} from '#core'
 import {readJson} from '#lib'
 import {buildListExportEvent, defineList, type ListRequest} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {fiscalYearOf, formatWithCommas, fullName} from '#thai'
 import {buildUnfinishedWorkLinks, confirmButton} from '#web'
 import {agencyOptions, listAuditableAgencies, loadAgenciesOfYear} from '../../agencies.ts'
 import {visibleAuditors} from '../../planning/auditor/auditor.store.ts'
 import {listPlanItemAgencyIds} from '../../planning/plan/annual-audit-plan.ts'
+import {earliestAuditDatesSource} from '../../records-begin.store.ts'
 import {formatAgenciesBriefly} from '../agency/engagement-agency.ts'
 import {auditorDaysPath} from '../team/team.ts'
 import {engagementPath, engagementStates, engagementsPath} from './engagement.ts'
@@ -106,6 +109,7 @@ export const engagementList = defineList<EngagementListRow>({
   view: 'audit/engagement/index',
   area: 'audit',
   liftedDefaults: {year: 'dates'},
+  recordsBegin: createStartDateFinder(earliestAuditDatesSource),
   reports: [
     {title: 'engagement.reports.byState', query: {countBy: 'state'}, keywords: 'ความคืบหน้า ความก้าวหน้า แผน progress'},
     {title: 'engagement.reports.byKind', query: {year: 'all', countBy: 'kind,fiscalYear'}, keywords: 'รายปี type'},

@@ -1,9 +1,12 @@
 // The list of the documents that were requested in all engagements.
+
 import {canSome} from '#core'
 import {type UnitDirectory, unitColumn, unitDirectory} from '#modules/personnel'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {buildTranslatedOptions} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
+import {earliestAuditDatesSource} from '../../records-begin.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {listVisibleDocumentRequests} from './document-request.store.ts'
 import {
@@ -59,6 +62,7 @@ export const documentRequestList = defineList<Row>({
   exports: true,
   area: 'audit',
   liftedDefaults: {show: ['deliveredOn']},
+  recordsBegin: createStartDateFinder(earliestAuditDatesSource),
   async open(request) {
     const {deps, ability, query, t} = request
     const {show} = readFilters(query, {show: choiceFilter(['all'])})

@@ -1,8 +1,10 @@
 import {canSome} from '#core'
 import {unitColumn, unitDirectory} from '#modules/personnel'
 import {defineList, notApplicable, translatedCodes} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {listDestroyedDataNotes} from '../../disposal/gap.store.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
+import {earliestAuditDatesSource} from '../../records-begin.store.ts'
 import {boardFindingStates} from '../finding/board/board.ts'
 import {findingPath} from '../finding/finding.ts'
 import {findingsBoardCrumb} from '../finding/finding-forms.ts'
@@ -23,6 +25,7 @@ export const recoveryList = defineList<Recovery>({
   isGrouped: true,
   exports: true,
   area: 'audit',
+  recordsBegin: createStartDateFinder(earliestAuditDatesSource),
   reports: [
     {title: 'recovery.reports.byQuarter', query: {...inThreeYears, countBy: 'receivedOn:quarter'}, keywords},
     {title: 'recovery.reports.byAgency', query: {...inThreeYears, countBy: 'agency,receivedOn'}, keywords},

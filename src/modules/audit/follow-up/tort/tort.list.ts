@@ -1,4 +1,5 @@
 // The list of tort cases. It has no names of people who may be liable.
+
 import {canSome} from '#core'
 import {unitColumn, unitDirectory} from '#modules/personnel'
 import {
@@ -9,10 +10,12 @@ import {
   notApplicable,
   translatedCodes,
 } from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {daysBetween, endOfTime} from '#thai'
 import {choiceFilter, readFilters} from '#web/fields'
 import {listDestroyedDataNotes} from '../../disposal/gap.store.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
+import {earliestAuditDatesSource} from '../../records-begin.store.ts'
 import {findingsBoardCrumb} from '../finding/finding-forms.ts'
 import {getTortState, groundlessText, tortStateTones} from './tort.page.ts'
 import {listTortSummaries, type TortSummary} from './tort.store.ts'
@@ -104,6 +107,7 @@ export const tortList = defineList<TortSummary>({
   exports: true,
   area: 'audit',
   liftedDefaults: {state: ['closedOn']},
+  recordsBegin: createStartDateFinder(earliestAuditDatesSource),
   reports: [
     {title: 'tort.reports.open', query: {sort: '-outstanding'}, keywords: 'ชดใช้ ค่าเสียหาย damages liability'},
     {

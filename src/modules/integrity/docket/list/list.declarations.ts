@@ -1,9 +1,12 @@
 // The lists of the complaints and disciplinary cases that the user may read, and the results of a search among them.
+
 import {unitDirectory} from '#modules/personnel'
 import {defineList, type List, type ListRequest, type OpenedList} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import {buildTranslatedOptions, toFiscalYearOptions} from '#web'
-import {complaintsPath, disciplinaryCasesPath, docketPath, docketSubject} from '../docket.ts'
+import {complaintRecordsStartDateSource} from '../../records-begin.store.ts'
+import {complaintsPath, disciplinaryCasesPath, docketPath, docketSubject, penaltiesPath} from '../docket.ts'
 import {canEnterComplaint, canListDockets, docketTabs} from '../tabs.ts'
 import {buildDocketColumns} from './list.columns.ts'
 import {type ListedDocket, listAllMatchingDockets, listDocketsOnPage} from './list.store.ts'
@@ -32,7 +35,10 @@ function buildPageParts({ability, t}: ListRequest, path: string, searched: strin
   return {
     tabs: docketTabs(ability, path, t).tabs,
     add: canEnter && {label: t('dockets.addComplaint'), href: `${complaintsPath}/new`},
-    links: [canEnter && {label: t('dockets.addGrievance'), href: '/integrity/grievances/new'}],
+    links: [
+      canEnter && {label: t('dockets.addGrievance'), href: '/integrity/grievances/new'},
+      path === disciplinaryCasesPath && {label: t('dockets.penalties.title'), href: penaltiesPath},
+    ],
     slots: {privateSearch: {...search, label: t('list.search')}},
   }
 }
@@ -47,6 +53,7 @@ const defineDocketList = (name: DocketListName, head: Pick<List, 'path' | 'title
     pageSize: docketPageSize,
     area: 'complaints',
     liftedDefaults: {state: ['closedOn'], ...(name === 'complaints' && {cases: ['caseOn']})},
+    recordsBegin: createStartDateFinder(complaintRecordsStartDateSource),
     async open(request) {
       const {deps, ability, query, today, t} = request
       const filter = parseDocketListQuery(name, query)

@@ -2,12 +2,14 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {loadListPage, serveList} from '#services/lists'
 import {field, formGroup, type Routes, show} from '#web'
+import {penaltyList} from '../../penalty/penalty.list.ts'
 import {complaintsPath} from '../docket.ts'
 import {complaintList, defineDocketSearchList, disciplinaryCaseList, docketListView} from './list.declarations.ts'
 
 export function docketListRoutes(router: Routes, deps: Deps): void {
   serveList(router, deps, complaintList)
   serveList(router, deps, disciplinaryCaseList)
+  serveList(router, deps, penaltyList)
   // The search uses POST, so that no accused person's name appears in an address.
   formGroup(router, deps, {messages: 'dockets'})('search', {
     postTo: complaintsPath,

@@ -50,7 +50,7 @@ test('the list summarises its results, and shows the URL’s filters as removabl
     ['นายขวัญ ใจดี'],
   )
   t.like(some, {total: 1, pager: {next: null, previous: null}})
-  t.is(some.lead, `บุคลากร 1 คน ใน${treasury}`)
+  t.is(some.lead, 'พบ 1 รายการตามตัวกรอง')
   t.deepEqual(
     some.chips.map(({label}: {label: string}) => label),
     ['สถานะ · ลาศึกษาต่อ', `หน่วยงาน · ${treasury}`],

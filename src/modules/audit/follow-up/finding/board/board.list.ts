@@ -1,11 +1,14 @@
 // The list of the province's findings, the most urgent first.
+
 import {can, canSome} from '#core'
 import {forbidden} from '#lib'
 import {defineList, type ListFilter, type ListQuery, type ListRequest, listFilteredColumnNames} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {formatWithCommas} from '#thai'
 import {buildTranslatedOptions, toUntranslatedOptions} from '#web'
 import {agenciesById, agencyOptions, listAuditableAgencies} from '../../../agencies.ts'
 import {listDestroyedDataNotes} from '../../../disposal/gap.store.ts'
+import {earliestAuditDatesSource} from '../../../records-begin.store.ts'
 import {recoveriesPath} from '../../recovery/recovery.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
 import {tortsPath} from '../../tort/tort.ts'
@@ -117,6 +120,7 @@ export const findingList = defineList<ListedFinding>({
   exports: {job: exportFindingsJob},
   view: 'audit/follow-up/board',
   area: 'audit',
+  recordsBegin: createStartDateFinder(earliestAuditDatesSource),
   reports: [
     {title: 'followUp.reports.openByAge', query: {countBy: 'agency,daysOpen:band'}, keywords: 'ค้าง อายุ aging'},
     {
