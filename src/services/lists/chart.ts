@@ -112,7 +112,7 @@ function buildComparisonChart<Row>({request}: ChartView<Row>, {down, measures, c
 
 /** Whether the chart of a table shows its compared columns. */
 export const isComparison = <Row>({arrangement}: ChartView<Row>, {across, measures}: Summary<Row>): boolean =>
-  !arrangement.measure && !across && measures.some(({column}) => column.compared)
+  !across && measures.filter(({column}) => column.compared).length > (arrangement.measure ? 1 : 0)
 
 export const buildSummaryChart = <Row>(view: ChartView<Row>, summary: Summary<Row>): SeriesChart =>
   (isComparison(view, summary) ? buildComparisonChart : buildFigureChart)(view, summary)

@@ -68,7 +68,12 @@ export type ListColumn<Row> = {
   groupings?: readonly Grouping[]
   /** Shows the column's total without being asked. */
   summed?: boolean
-  /** A table's chart shows the totals of such summed columns side by side, unless the reader chooses another figure. */
+  /**
+   * Shows the column's total, or its average if it is `averagedOnly`, whenever the reader chooses the named measure, such
+   * as `avg:daysToAnswer`. A table by two dimensions has no room for it.
+   */
+  beside?: string
+  /** A table's chart shows the figures of such columns side by side. A chosen measure without another one is drawn alone. */
   compared?: boolean
   /** Set this for a number whose sum means nothing, such as an age or a score. It can still be averaged. */
   averagedOnly?: boolean

@@ -132,7 +132,7 @@ export async function readArrangedRows<Row>(view: ListView<Row>, written: readon
   const texts = searched ? shown.filter(({kind, text}) => !kind || text) : []
   const totalled = isTable
     ? listTableMeasures(source, arrangement).map(({column}) => column)
-    : shown.filter((it) => it.summed)
+    : shown.filter((it) => it.summed || (arrangement.measure && it.beside))
   const listed = isTable || source.withDetails ? [] : written
   const columnNames = [...new Set([...listArrangedColumns(arrangement), ...texts, ...totalled, ...listed])].map(
     ({name}) => name,

@@ -110,7 +110,7 @@ export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row
 
   const lines = down.keys.slice(0, maxLines).map(buildLine)
   const total = buildLine(null)
-  const overall = total.cells.at(across || arrangement.measure ? -1 : 0)
+  const overall = total.cells.at(across ? -1 : arrangement.measure ? 1 : 0)
   return {
     title: formatSummaryTitle(view, summary),
     // The last row of a long table is not on the first screen.

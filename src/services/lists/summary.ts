@@ -1,6 +1,6 @@
 // Counts, adds up and averages rows by one or two dimensions.
 import type {Day} from '#thai'
-import type {Arrangement, Measure} from './arrangement.ts'
+import {type Arrangement, formatMeasureName, type Measure} from './arrangement.ts'
 import {type Dimension, listPeriodsBetween} from './dimensions.ts'
 import type {ListSource} from './list.ts'
 import {getRowGroupKey, isKnownGroupKey, notApplicable, sortDistinctColumnValues} from './list-column.ts'
@@ -53,9 +53,15 @@ export const calculateTotals = <Row>(
   figures: measures.map((measure) => calculateFigure(rows, measure, source)),
 })
 
-/** The measures of a table: the chosen one, or else the sums that the list always shows. */
-export const listTableMeasures = <Row>({columns}: ListSource<Row>, {measure}: Arrangement<Row>): Measure<Row>[] =>
-  measure ? [measure] : columns.filter(({summed}) => summed).map((column) => ({column, isAverage: false}))
+/** The measures of a table: the chosen one with those beside it, or else the sums that the list always shows. */
+export function listTableMeasures<Row>(
+  {columns}: ListSource<Row>,
+  {measure, countBy}: Arrangement<Row>,
+): Measure<Row>[] {
+  if (!measure) return columns.filter(({summed}) => summed).map((column) => ({column, isAverage: false}))
+  const others = countBy.length > 1 ? [] : columns.filter(({beside}) => beside === formatMeasureName(measure))
+  return [measure, ...others.map((column) => ({column, isAverage: column.averagedOnly === true}))]
+}
 
 /**
  * Lists the periods without rows, because a quarter in which nothing happened is part of the answer. They run over the
