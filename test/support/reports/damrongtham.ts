@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import type {Day} from '#thai'
-import {band, dayCount, type ExpectedReports, fiscalYear, tally} from './expected.ts'
+import {average as averageKnown, band, dayCount, type ExpectedReports, fiscalYear, tally} from './expected.ts'
 import {readOfficeIds} from './offices.ts'
 
 type Db = Deps['db']
@@ -113,13 +113,21 @@ export const expectedReports: ExpectedReports = {
   },
   'link.reports.daysToAnswer': {
     account,
-    calculate: async (db, today, _deps, {accountId}) =>
-      average(
-        (await readReferrals(db, accountId)).filter(
-          (it) => it.sentOn && it.reportedOn && isInLast12Months(it.reportedOn, today),
-        ),
-        ({agencyId, agencyName}) => agencyId ?? agencyName,
-        ({sentOn, reportedOn}) => dayCount(sentOn ?? '', reportedOn ?? ''),
-      ),
+    async calculate(db, today, _deps, {accountId}) {
+      const answers = await db
+        .selectFrom('linkEntry')
+        .selectAll()
+        .where('kind', '=', 'answer')
+        .orderBy('onDay')
+        .execute()
+      return averageKnown(
+        (await readReferrals(db, accountId)).filter(({sentOn}) => sentOn && isInLast12Months(sentOn, today)),
+        ({agencyId, agencyName}) => [agencyId ?? agencyName],
+        ({id, sentOn}) => {
+          const first = answers.find(({linkId}) => linkId === id)
+          return first ? dayCount(sentOn ?? '', first.onDay) : null
+        },
+      )
+    },
   },
 }

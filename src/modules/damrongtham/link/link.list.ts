@@ -32,6 +32,14 @@ function buildColumns(directory: UnitDirectory, {today, t}: ListRequest): ListCo
     value: (row) => (row.sentOn ? row[name] : notApplicable),
   })
   const dayCount = {kind: 'number', sortOnly: true, averagedOnly: true, bands: [16, 31, 61, 91]} as const
+  const tallied = (name: string, test: (row: ListedReferral) => boolean): ListColumn<ListedReferral> => ({
+    name,
+    label: t(`link.list.tally.${name}`),
+    kind: 'number',
+    value: (row) => Number(test(row)),
+    sortOnly: true,
+    beside: 'avg:daysToAnswer',
+  })
   return [
     {...named('title'), value: (row) => row.title, sortOnly: true},
     {...named('letter'), value: (row) => row.letter, sortOnly: true, under: 'title'},
@@ -55,7 +63,13 @@ function buildColumns(directory: UnitDirectory, {today, t}: ListRequest): ListCo
       remarks: ({reminders}) => [reminders > 0 && t('link.list.reminded', {count: reminders})],
     },
     day('receivedOn'),
-    day('reportedOn'),
+    {...day('reportedOn'), label: t('link.list.reportedOn')},
+    {
+      name: 'answeredOn',
+      label: t('link.list.answeredOn'),
+      kind: 'day',
+      value: (row) => row.answeredOn ?? notApplicable,
+    },
     {
       name: 'daysOverdue',
       label: t('link.list.daysOverdue'),
@@ -66,9 +80,12 @@ function buildColumns(directory: UnitDirectory, {today, t}: ListRequest): ListCo
     {
       name: 'daysToAnswer',
       label: t('link.list.daysToAnswer'),
-      value: ({sentOn, reportedOn}) => (sentOn && reportedOn ? daysBetween(sentOn, reportedOn) : notApplicable),
+      value: ({sentOn, answeredOn}) => (sentOn && answeredOn ? daysBetween(sentOn, answeredOn) : notApplicable),
       ...dayCount,
     },
+    tallied('answered', (row) => row.answeredOn !== null),
+    tallied('overdue', (row) => isReferralOverdue(row, today)),
+    tallied('returned', (row) => row.reportedOn !== null && row.reportedOn !== row.answeredOn),
   ]
 }
 
@@ -87,8 +104,8 @@ export const referralList = defineList<ListedReferral>({
     {title: 'link.reports.overdue', query: {countBy: 'agency,daysOverdue:band'}, keywords, allows: isInsideOffice},
     {
       title: 'link.reports.daysToAnswer',
-      query: {show: 'all', 'in.reportedOn': 'last12Months', countBy: 'agency', measure: 'avg:daysToAnswer'},
-      keywords,
+      query: {show: 'all', 'in.sentOn': 'last12Months', countBy: 'agency', measure: 'avg:daysToAnswer'},
+      keywords: `${keywords} ช้าที่สุด เกินกำหนด slowest overdue`,
       allows: isInsideOffice,
     },
   ],
@@ -110,7 +127,10 @@ export const referralList = defineList<ListedReferral>({
     return {
       columns: buildColumns(directory, request),
       shown: ['title', 'letter', 'agency', 'sentOn', 'dueOn', 'state'],
-      notes: isInside ? [] : [t('list.covers.units')],
+      notes: [
+        ...(isInside ? [] : [t('list.covers.units')]),
+        ...(query.measure === 'avg:daysToAnswer' ? [t('link.list.averageNote')] : []),
+      ],
       readAll: () => read(),
       async readPage({from = ''}, limit) {
         const offset = /^\d{1,9}$/.test(from) ? Number(from) : 0

@@ -295,11 +295,15 @@ export async function listFilteredReferrals(
   {shelf, agencyId, range}: LinkQuery,
   today: Day,
 ) {
-  const all = applyListFilter(selectVisibleLinks(db, ability), shelf, today).select([
-    ...referralListColumns,
-    'agencyId',
-    'reportedOn',
-  ])
+  const all = applyListFilter(selectVisibleLinks(db, ability), shelf, today)
+    .select([...referralListColumns, 'agencyId', 'reportedOn'])
+    .select(({selectFrom}) =>
+      selectFrom('linkEntry')
+        .select(({fn}) => fn.min<Day | null>('linkEntry.onDay').as('day'))
+        .whereRef('linkEntry.linkId', '=', 'link.id')
+        .where('linkEntry.kind', '=', 'answer')
+        .as('answeredOn'),
+    )
   const query = agencyId === null ? all : all.where('agencyId', '=', agencyId)
   const ordered =
     shelf === 'all' ? query.orderBy('id', 'desc') : query.orderBy('agencyName').orderBy('dueOn').orderBy('id')
