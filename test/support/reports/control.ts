@@ -12,7 +12,8 @@ export const expectedReports: ExpectedReports = {
   },
   'control.reports.unsubmitted': {
     account,
-    calculate: async (db) => (await readAssessments(db)).filter(({state}) => state !== 'submitted').map(({id}) => id),
+    calculate: async (db, today) =>
+      (await readAssessments(db)).filter((row) => row.fiscalYear === fiscalYear(today) - 1).map(({id}) => id),
   },
   'control.reports.risksByAgency': {
     account,

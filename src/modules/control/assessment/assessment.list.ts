@@ -2,7 +2,7 @@
 import {canSome} from '#core'
 import {unitColumn, unitDirectory} from '#modules/personnel'
 import {defineList, fiscalYearColumn, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
-import {daysBetween} from '#thai'
+import {daysBetween, fiscalYearOf} from '#thai'
 import {assessmentPath, assessmentSubject, assessmentsPath, reportSubject} from '../control.ts'
 import {controlHomeCrumb} from '../forms.ts'
 import {controlStateBadge} from '../page.ts'
@@ -28,7 +28,8 @@ export const controlAssessmentList = defineList<Row>({
     },
     {
       title: 'control.reports.unsubmitted',
-      query: {'not.state': 'submitted'},
+      // An assessment covers a whole year, so nobody owes that of the current year yet.
+      query: (today) => ({'is.fiscalYear': String(fiscalYearOf(today) - 1), sort: 'state'}),
       keywords: 'ปค.4 ปค.5 ค้างส่ง ล่าช้า late missing',
     },
     {
