@@ -100,6 +100,7 @@ const audit = [
     ['/audit/sampling/size', 'sampling.size.title', 'สุ่มตัวอย่าง sampling'],
     ['/audit/findings/report', 'followUp.report.title', 'ติดตามผล'],
     ['/audit/annual-reports', 'annualReport.many'],
+    ['/audit/plan-progress', 'planProgress.title'],
     ['/audit/coverage', 'auditCoverage.title', 'ไม่เคยตรวจ'],
     ['/audit/findings/recoveries', 'recovery.many', 'เงินส่งคืน'],
     ['/audit/torts', 'tort.many', 'ชดใช้เงิน'],

@@ -57,7 +57,7 @@ const formatDateWithWeekday = (day: Day, lang: Lang, t: Translate): string =>
 
 /** Says when a task is due, or for how long it has waited. */
 function describeTiming(
-  {section, kind, dueOn, isOverdueToday, cameOn}: QueuedTask,
+  {section, kind, dueOn, isOverdueToday, cameOn, lateLabel = 'home.daysLate'}: QueuedTask,
   {today, lang, t}: TodayPageContext,
 ) {
   if (section === 'running') return {when: t('home.running'), tone: 'info'}
@@ -65,7 +65,7 @@ function describeTiming(
     const days = cameOn ? daysBetween(cameOn, today) : 0
     return {when: days > 0 ? t('home.waited', {count: days}) : null, tone: section === 'overdue' ? 'danger' : 'quiet'}
   }
-  if (dueOn < today) return {when: t('home.daysLate', {count: daysBetween(dueOn, today)}), tone: 'danger'}
+  if (dueOn < today) return {when: t(lateLabel, {count: daysBetween(dueOn, today)}), tone: 'danger'}
   if (isOverdueToday) return {when: t('home.overdueToday'), tone: 'danger'}
   if (dueOn === today) return {when: t(kind === 'meeting' ? 'home.today' : 'home.dueToday'), tone: 'attention'}
   if (kind === 'meeting') return {when: t('home.inDays', {count: daysBetween(today, dueOn)}), tone: 'quiet'}

@@ -11,6 +11,7 @@ import {charterList} from './planning/charter/audit-charter.list.ts'
 import {coverageList} from './planning/coverage/coverage.list.ts'
 import {longTermPlanList} from './planning/long-term-plan/long-term-audit-plan.list.ts'
 import {planList} from './planning/plan/annual-audit-plan.list.ts'
+import {planProgressList} from './planning/plan/plan-item.list.ts'
 import {universeList} from './planning/universe/universe.list.ts'
 
 export const lists: List[] = [
@@ -25,6 +26,7 @@ export const lists: List[] = [
   followUpRoundList,
   annualReportList,
   planList,
+  planProgressList,
   longTermPlanList,
   charterList,
 ]

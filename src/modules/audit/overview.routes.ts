@@ -11,7 +11,7 @@ import {listUnitCharters} from './planning/charter/audit-charter.store.ts'
 import {charterPath, chartersPath} from './planning/charter/audit-charter.ts'
 import {listLongTermPlansCoveringYear} from './planning/long-term-plan/long-term-audit-plan.store.ts'
 import {findAnnualPlanByYear, listAnnualPlanEditions} from './planning/plan/annual-audit-plan.store.ts'
-import {fiscalYearBeingPlanned, planPath, plansPath} from './planning/plan/annual-audit-plan.ts'
+import {fiscalYearBeingPlanned, planPath, planProgressPath, plansPath} from './planning/plan/annual-audit-plan.ts'
 import {annualAuditPlanSubject} from './planning/plan/plan.rule-subject.ts'
 import {listPlanEditionItems} from './planning/plan/plan-item.store.ts'
 import {formatUnscoredAreasWarning, riskPath} from './planning/risk/risk-assessment.ts'
@@ -60,8 +60,9 @@ function overviewPage(read: OverviewData, {ability, lang, today, t}: PageViewerC
       id: 'planned',
       label: t('audit.overview.progress', {count: done, of: steps.length}),
       percent: Math.floor((done * 100) / steps.length),
-      note: null,
+      note: t('audit.overview.progressNote'),
     },
+    itemsHref: approved && canSome(ability, 'read', 'AuditUnit') ? `${planProgressPath}?year=${year}` : null,
     steps: steps.map((step, at) => ({
       ...step,
       place: at + 1,

@@ -60,6 +60,7 @@ import {coverageList} from './planning/coverage/coverage.list.ts'
 import {longTermItemRoutes, longTermPlanRoutes} from './planning/long-term-plan/long-term-audit-plan.routes.ts'
 import {carryOverRoutes, planDraftRoutes} from './planning/new-year/new-year.routes.ts'
 import {planRoutes} from './planning/plan/annual-audit-plan.routes.ts'
+import {planProgressList} from './planning/plan/plan-item.list.ts'
 import {riskRoutes} from './planning/risk/risk-assessment.routes.ts'
 import {riskGridRoutes, riskScoreCarryForwardRoutes} from './planning/risk/risk-grid.routes.ts'
 import {actualDaysRoutes} from './planning/schedule/actual-days.routes.ts'
@@ -87,6 +88,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   auditorRoutes(router, deps)
   engagementRoutes(router, deps)
   serveList(router, deps, auditorDaysList)
+  serveList(router, deps, planProgressList)
   auditNoticeRoutes(router, deps)
   engagementAgencyRoutes(router, deps)
   engagementStepRoutes(router, deps)

@@ -42,6 +42,8 @@ export type Task = {
    * A more specific description of the next action. If set, the Today page and calendars show it instead of `label`.
    */
   verb?: Message
+  /** The message key that words the `count` of days overdue on Today, if the record itself is due on another date. */
+  lateLabel?: string
   /**
    * The Today page collapses many similar tasks into one row, and this is that row's label. Set it if the similar tasks
    * do not all have the same `label`.

@@ -180,6 +180,8 @@ const engagements: Record<string, RouteAccess> = {
   'GET /audit/engagements/export.xlsx': seesAuditors,
   'POST /audit/engagements': headsAudit,
   'GET /audit/engagements/new': headsAudit,
+  'GET /audit/plan-progress': seesAuditors,
+  'GET /audit/plan-progress/export.xlsx': seesAuditors,
   'GET /audit/auditor-days': seesAuditors,
   'GET /audit/auditor-days/export.xlsx': seesAuditors,
   'POST /audit/engagements/planned/:item': headsAudit,

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import type {Day} from '#thai'
-import {type ExpectedReports, fiscalYear, readAgencyLookup, tally} from './expected.ts'
+import {average, dayCount, type ExpectedReports, fiscalYear, readAgencyLookup, tally} from './expected.ts'
 
 type Db = Deps['db']
 
@@ -44,12 +44,12 @@ function twoMonthsAfter(day: Day): Day {
   return new Date(time).toISOString().slice(0, 10)
 }
 
-/** Each auditor of each engagement that counts. Days that nobody has recorded are null. */
+/** Each auditor of each engagement that counts. Days that nobody has recorded are null once work has begun. */
 export async function readAuditorDays(db: Db, today: Day) {
   const slots = await readCountingSlots(db, today)
   const hours = await db.selectFrom('workHours').selectAll().execute()
   const members = await db.selectFrom('engagementMember').selectAll().where('toDay', 'is', null).execute()
-  return (await readCounted(db)).flatMap(({id, fiscalYear, fieldworkEndedOn}) => {
+  return (await readCounted(db)).flatMap(({id, fiscalYear, state, fieldworkEndedOn}) => {
     const isOwn = ({engagementId}: {engagementId: string}) => engagementId === id
     const planned = tally(
       slots.filter(isOwn),
@@ -64,10 +64,29 @@ export async function readAuditorDays(db: Db, today: Day) {
     const auditors = new Set([...members, ...slots, ...hours].filter(isOwn).map(({officialId}) => officialId))
     return [...auditors].map((officialId) => {
       const worked = minutes[officialId]
-      const actual = worked ? Math.round(worked / 42) / 10 : null
-      return {officialId, fiscalYear, fieldworkEndedOn, planned: planned[officialId] ?? null, actual}
+      const absent = ['planned', 'notified', 'programme-approved'].includes(state) ? 0 : null
+      const actual = worked ? Math.round(worked / 42) / 10 : absent
+      return {officialId, fiscalYear, fieldworkEndedOn, planned: planned[officialId] ?? absent, actual}
     })
   })
+}
+
+/** An item that a later plan has taken over counts as done only in that plan. */
+async function readPlanItems(db: Db) {
+  const items = await db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'editionId')
+    .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
+    .select(['planItem.id', 'lineageId', 'annualAuditPlan.fiscalYear'])
+    .where('planEdition.state', '=', 'approved')
+    .execute()
+  const finished = (await readCounted(db)).filter((row) => row.reportSubmittedOn || row.closedOn)
+  return items.map((item) => ({
+    ...item,
+    isDone:
+      finished.some(({id, planItemId}) => [id, planItemId].includes(item.lineageId)) &&
+      !items.some((later) => later.lineageId === item.lineageId && later.fiscalYear > item.fiscalYear),
+  }))
 }
 
 export const fieldworkReports: ExpectedReports = {
@@ -137,6 +156,43 @@ export const fieldworkReports: ExpectedReports = {
       })
       return late.map(({id}) => id)
     },
+  },
+  'engagement.reports.daysToReport': {
+    account,
+    async calculate(db) {
+      const reported = (await readCounted(db)).flatMap(({fiscalYear, fieldworkEndedOn: from, reportSubmittedOn: to}) =>
+        from && to && from <= to ? {fiscalYear, days: dayCount(from, to)} : [],
+      )
+      return average(
+        reported,
+        (row) => [row.fiscalYear],
+        (row) => row.days,
+      )
+    },
+  },
+  'engagement.reports.personDays': {account, calculate: async (db) => (await readCounted(db)).map(({id}) => id)},
+  'engagement.reports.personDaysByYear': {
+    account,
+    calculate: async (db) =>
+      tally(
+        await readCounted(db),
+        (row) => [row.fiscalYear],
+        (row) => row.personDays,
+      ),
+  },
+  'planProgress.reports.thisYear': {
+    account,
+    calculate: async (db, today) =>
+      (await readPlanItems(db)).filter((item) => item.fiscalYear === fiscalYear(today)).map(({id}) => id),
+  },
+  'planProgress.reports.byYear': {
+    account,
+    calculate: async (db) =>
+      average(
+        await readPlanItems(db),
+        (item) => [item.fiscalYear],
+        (item) => (item.isDone ? 100 : 0),
+      ),
   },
   'auditorDays.reports.byAuditor': {
     account,

@@ -58,6 +58,20 @@ export const expectedReports: ExpectedReports = {
       )
     },
   },
+  'followUp.reports.money': {
+    account,
+    calculate: async (db) =>
+      tally(
+        (await readIssuedFindings(db)).filter(({toReturn}) => toReturn),
+        ({agencyId}) => [agencyId],
+        ({toReturn}) => toReturn,
+      ),
+  },
+  'followUp.reports.byYearAndSeverity': {
+    account,
+    calculate: async (db) =>
+      tally(await readIssuedFindings(db), ({issuedOn, severity}) => [issuedOn && fiscalYear(issuedOn), severity]),
+  },
   'followUp.reports.byCategory': {
     account,
     calculate: async (db) =>

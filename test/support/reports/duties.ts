@@ -18,6 +18,15 @@ export const expectedReports: ExpectedReports = {
         .filter(({state, dueOn}) => state === 'open' && dayCount(today, dueOn) <= 90)
         .map(({id}) => id),
   },
+  'measure.results.byYear': {
+    account,
+    calculate: async (db) =>
+      tally(
+        await db.selectFrom('itaResult').selectAll().execute(),
+        (row) => [row.fiscalYear],
+        (row) => row.total / 100,
+      ),
+  },
   'dutyItem.reports.byState': {
     account,
     calculate: async (db, today) =>

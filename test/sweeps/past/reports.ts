@@ -164,6 +164,7 @@ export const periodReports: Record<string, PeriodReport> = {
   '/duties/development/documents/:id/print': {...hr, ids: idsOf('developmentDocument')},
 
   ...all(hr, '/duties', '/duties/ethics', '/duties/measures'),
+  ...all(hr, '/duties/measures/results', '/duties/measures/results/export.xlsx'),
   ...all({...hr, ids: ethicsYears}, '/duties/ethics/years/:id/plan', '/duties/ethics/years/:id/report'),
   '/duties/years/:id/print': {
     ...hr,
@@ -199,6 +200,8 @@ export const periodReports: Record<string, PeriodReport> = {
     auditor,
     '/audit/engagements',
     '/audit/engagements/export.xlsx',
+    '/audit/plan-progress',
+    '/audit/plan-progress/export.xlsx',
     '/audit/auditor-days',
     '/audit/auditor-days/export.xlsx',
     '/audit/universe',

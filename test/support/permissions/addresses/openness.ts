@@ -18,6 +18,8 @@ export const opennessRouteAccess: Record<string, RouteAccess> = {
   ),
   'GET /duties/items/:id/disclosure/editions/:edition': 'everybody',
   'GET /duties/measures': dutyReaderAccounts,
+  'GET /duties/measures/results': dutyReaderAccounts,
+  'GET /duties/measures/results/export.xlsx': dutyReaderAccounts,
   ...buildFormAccess('/duties/measures', ['result', 'new'], hr),
   'GET /duties/measures/:id': dutyReaderAccounts,
   'POST /duties/measures/:id': hr,

@@ -2,14 +2,14 @@
 import type {Reader, Translate} from '#core'
 import {unitColumn, unitDirectory} from '#modules/personnel'
 import {fiscalYearColumn, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
-import {type Day, fiscalYearEnd} from '#thai'
+import {type Day, daysBetween, fiscalYearEnd} from '#thai'
 import {auditKinds} from '../../audit-kind.ts'
 import {minutesToPersonDays} from '../../planning/schedule/quarters.ts'
 import {loadRoundAgencyIds} from '../agency/engagement-agency.store.ts'
 import {formatAgenciesBriefly} from '../agency/engagement-agency.ts'
 import {type EngagementDelay, timedSteps} from './delay.ts'
 import {engagementBadge, formatEngagementNumber} from './engagement.page.ts'
-import {engagementStates, stepDateColumns} from './engagement.ts'
+import {engagementStates, isConsulting, stepDateColumns} from './engagement.ts'
 import type {EngagementDetails} from './engagement-details.store.ts'
 import type {ListedEngagement, PageSummaryColumns} from './engagement-list.store.ts'
 import type {EngagementTable} from './tables.ts'
@@ -62,6 +62,39 @@ export const cancelledEngagements = (t: Translate) => ({
   label: t('engagement.cancelledOnes'),
   test: ({state}: Pick<EngagementTable, 'state'>) => state === 'cancelled',
 })
+
+const statesBeforeWork: readonly EngagementTable['state'][] = ['planned', 'notified', 'programme-approved']
+
+/** The value of person-days that are not recorded. They are lacking only once the work has begun. */
+export const absentDaysOf = ({state}: Pick<EngagementTable, 'state'>) =>
+  statesBeforeWork.includes(state) ? notApplicable : null
+
+/** The first and the last step of each duration. */
+const durations = {
+  daysOfNotice: ['notifiedOn', 'startedOn'],
+  daysOfFieldwork: ['startedOn', 'fieldworkEndedOn'],
+  daysToDraft: ['fieldworkEndedOn', 'draftIssuedOn'],
+  daysToReport: ['fieldworkEndedOn', 'reportSubmittedOn'],
+  daysToDecision: ['reportSubmittedOn', 'reportDecidedOn'],
+  daysFromStartToReport: ['startedOn', 'reportSubmittedOn'],
+} as const
+
+const buildDurationColumns = (t: Translate): Column[] =>
+  Object.entries(durations).map(([name, [first, last]]) => ({
+    name,
+    label: t(`engagement.duration.${name}`),
+    kind: 'number',
+    value(row) {
+      const from = row.details?.[first]
+      const to = row.details?.[last]
+      if (from && to) return daysBetween(from, to)
+      return to && !isConsulting(row) ? null : notApplicable
+    },
+    sortOnly: true,
+    averagedOnly: true,
+    summedOncePerRecord: true,
+    bands: [16, 31, 61, 91],
+  }))
 
 function buildDelayColumns(t: Translate): Column[] {
   const ofDelay =
@@ -140,12 +173,15 @@ export async function buildEngagementColumns(db: Reader, year: number, t: Transl
       name: 'plannedDays',
       label: t('engagement.fact.personDays'),
       value: ({details}) => details?.personDays ?? null,
+      compared: true,
     },
     {
       ...days,
       name: 'actualDays',
       label: t('auditorDays.actualDays'),
-      value: ({details}) => (details?.minutes ? minutesToPersonDays(Number(details.minutes)) : null),
+      value: (row) => (row.details?.minutes ? minutesToPersonDays(Number(row.details.minutes)) : absentDaysOf(row)),
+      beside: 'sum:plannedDays',
+      compared: true,
     },
     ...(['scheduledFrom', 'scheduledTo', 'reportDueOn'] as const).map(
       (name): Column => ({...named(name), kind: 'day', value: ({details}) => details?.[name] ?? null}),
@@ -159,5 +195,6 @@ export async function buildEngagementColumns(db: Reader, year: number, t: Transl
       }),
     ),
     ...buildDelayColumns(t),
+    ...buildDurationColumns(t),
   ]
 }

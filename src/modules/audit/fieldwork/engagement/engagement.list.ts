@@ -100,6 +100,9 @@ async function loadPageParts(request: ListRequest, scope: EngagementListScope, r
   }
 }
 
+const personDays = {year: 'all', columns: 'agency,fiscalYear,state,plannedDays,actualDays', measure: 'sum:plannedDays'}
+const personDayKeywords = 'วันทำงาน ชั่วโมง แผน ผล hours man-days budget'
+
 export const engagementList = defineList<EngagementListRow>({
   path: engagementsPath,
   title: 'engagement.many',
@@ -134,6 +137,27 @@ export const engagementList = defineList<EngagementListRow>({
         sort: '-daysLate',
       },
       keywords: 'เกินกำหนด เลยกำหนด ค้าง overdue delayed behind schedule',
+    },
+    {
+      title: 'engagement.reports.daysToReport',
+      query: {
+        year: 'all',
+        'from.daysToReport': '0',
+        countBy: 'fiscalYear',
+        measure: 'avg:daysToReport',
+        columns: 'agency,number,fieldworkEndedOn,reportSubmittedOn,daysToReport',
+      },
+      keywords: 'ระยะเวลา กี่วัน ออกรายงาน duration how long',
+    },
+    {
+      title: 'engagement.reports.personDays',
+      query: {...personDays, uncounted: 'without'},
+      keywords: personDayKeywords,
+    },
+    {
+      title: 'engagement.reports.personDaysByYear',
+      query: {...personDays, countBy: 'fiscalYear'},
+      keywords: personDayKeywords,
     },
   ],
   async open(request) {

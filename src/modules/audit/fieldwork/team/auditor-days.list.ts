@@ -6,7 +6,11 @@ import {hasDestroyedEngagements} from '../../disposal/gap.store.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
 import {hoursPath} from '../../planning/schedule/work-hours.ts'
 import {engagementsPath, hasReachedState, isConsulting} from '../engagement/engagement.ts'
-import {buildSharedEngagementColumns, cancelledEngagements} from '../engagement/engagement-list.columns.ts'
+import {
+  absentDaysOf,
+  buildSharedEngagementColumns,
+  cancelledEngagements,
+} from '../engagement/engagement-list.columns.ts'
 import {readEngagementYear} from '../engagement/engagement-list.source.ts'
 import {listEngagementFiscalYears} from '../engagement/engagement-list.store.ts'
 import {buildEngagementYearLinks} from '../engagement/work-tabs.ts'
@@ -73,15 +77,15 @@ export const auditorDaysList = defineList<AuditorDays>({
         ...buildSharedEngagementColumns<AuditorDays>(t).map((it) =>
           it.name === 'number' ? {...it, under: 'engagement'} : it,
         ),
-        {...days('plannedDays', (row) => row.plannedDays), compared: true},
-        {...days('actualDays', (row) => row.actualDays), compared: true},
+        {...days('plannedDays', (row) => row.plannedDays ?? absentDaysOf(row)), compared: true},
+        {...days('actualDays', (row) => row.actualDays ?? absentDaysOf(row)), compared: true},
         days('difference', differenceOf),
       ],
       readAll: () => rows,
       shown: ['auditor', 'engagement', 'number', 'state', 'plannedDays', 'actualDays', 'difference'],
       href: ({engagementId}) => hoursPath(engagementId),
       uncounted: cancelledEngagements(t),
-      notes: [t('auditorDays.note'), ...(lacksDestroyed ? [t('engagement.gap')] : [])],
+      notes: [t('auditorDays.note'), t('auditorDays.scopeNote'), ...(lacksDestroyed ? [t('engagement.gap')] : [])],
       page: async () => ({
         above: [{label: t('engagement.many'), href: engagementsPath}],
         years: buildEngagementYearLinks(

@@ -145,7 +145,7 @@ export const tortList = defineList<TortSummary>({
           blank: scopeLabels.open,
         },
       ],
-      notes: await listDestroyedDataNotes(deps.db, units, t),
+      notes: [t('tort.list.overlapsFindings'), ...(await listDestroyedDataNotes(deps.db, units, t))],
       page: () => ({
         above: [findingsBoardCrumb(t)],
         lead: t(`tort.list.lead.${scope}`, {count: torts.length, late}),

@@ -9,6 +9,7 @@ export const annualPlanApprovalKindName = 'annual-audit-plan'
 
 export const plansPath = '/audit/plans'
 export const planPath = (id: string): string => `${plansPath}/${id}`
+export const planProgressPath = '/audit/plan-progress'
 export const carryOverPath = `${plansPath}/carry-over`
 export const planDraftPath = `${plansPath}/draft`
 

@@ -8,6 +8,7 @@ import {
   type ItaResult,
   integrityMeasurePath,
   itaResultPath,
+  itaResultsPath,
   itaScoreParts,
   measurePlanTypes,
   measuresPath,
@@ -63,6 +64,7 @@ export function measuresPage({year, rows, result, mayKeep, today}: MeasurePageDa
       title: t('measure.resultOf', {year: year - 1}),
       facts: result ? buildItaScoreDetails(result, t) : null,
       analysis: result?.analysis ?? null,
+      all: itaResultsPath,
       edit: mayKeep ? itaResultPath(year - 1) : null,
     },
   }

@@ -2,6 +2,7 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound, orNotFound, type Problem} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {isSubunitWithinOffice, unitDirectory} from '#modules/personnel'
+import {serveList} from '#services/lists'
 import {arabicDigits, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {
   type Ctx,
@@ -20,6 +21,7 @@ import {
 } from '#web'
 import {buildFieldError, optionalBaht, requiredText} from '#web/fields'
 import {entryRemovalFields, validateRemovalReason} from '../../forms.ts'
+import {itaResultList} from './ita-result.list.ts'
 import {recordItaResult, removeItaResult} from './measure.actions.ts'
 import {integrityMeasureCrumbs, measuresPage} from './measure.page.ts'
 import {
@@ -90,6 +92,7 @@ const measureWithdrawal = integrityMeasureEntity.withdrawal({action: 'edit'})
 
 export function measureRoutes(router: Routes, deps: Deps): void {
   router.get(measuresPath, (ctx) => showYear(ctx, deps))
+  serveList(router, deps, itaResultList)
   const form = formGroup<{year: number}>(router, deps, {
     messages: 'measure',
     above: ({year}, t) => integrityMeasureCrumbs(year + 1, t),

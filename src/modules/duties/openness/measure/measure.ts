@@ -57,6 +57,7 @@ export const itaResultSubject = 'ItaResult'
 export const measuresPath = '/duties/measures'
 export const yearMeasuresPath = (year: number): string => `${measuresPath}?year=${year}`
 export const integrityMeasurePath = (id: string): string => `${measuresPath}/${id}`
+export const itaResultsPath = `${measuresPath}/results`
 export const itaResultPath = (year: number): string => `${measuresPath}/result?year=${year}`
 
 export const formatItaScore = (hundredths: number): string => (hundredths / 100).toFixed(2)

@@ -11,7 +11,7 @@ import {setUpAuditInFieldwork} from '../../../../support/modules/audit/findings.
 test('opening an item of the approved plan creates one engagement with the item’s objective, days and agency', async (t) => {
   const {chief, auditor, engagement} = await setUpOpenedEngagement(t)
   const page = await readPageJson(chief, engagement)
-  t.is(page.badge.label, 'ตามแผน')
+  t.is(page.badge.label, 'เตรียมการ')
   t.regex(page.lead, /^งานที่ 1\/2571 · ตรวจสอบการปฏิบัติตามกฎระเบียบ/)
   t.deepEqual(
     page.objectives.map(({objective}: {objective: string}) => objective),

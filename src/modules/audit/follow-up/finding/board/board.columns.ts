@@ -34,6 +34,7 @@ export const obligationColumns = [
   'tortDueOn',
   'tortRecovered',
   'tortOutstanding',
+  'recovered',
   'outstanding',
 ]
 
@@ -41,6 +42,9 @@ type Column = ListColumn<ListedFinding>
 
 const outstandingOf = (row: ListedFinding) =>
   calculateFindingBalance({...row, recovered: row.tort?.recovered ?? null}).outstanding
+
+/** A tort case can bring in more than the finding asks for. The excess is left out, so that the three amounts agree. */
+const recoveredOf = (row: ListedFinding) => (row.toReturn === null ? null : row.toReturn - (outstandingOf(row) ?? 0))
 
 export async function buildFindingColumns(
   db: Reader,
@@ -94,7 +98,7 @@ export async function buildFindingColumns(
     },
     {...named('percent'), kind: 'number', value: (row) => row.percent, sortOnly: true, averagedOnly: true},
     day('lastFollowedUpOn', (row) => row.lastFollowedUpOn ?? null),
-    money('toReturn', (row) => row.toReturn),
+    {...money('toReturn', (row) => row.toReturn), compared: true},
     money('returned', (row) => row.returned),
     day('closedOn', (row) => row.closedOn ?? notApplicable),
     {...day('receivedOn', (row) => row.receivedOn ?? notApplicable), sortOnly: true},
@@ -108,7 +112,7 @@ export async function buildFindingColumns(
     {...day('tortDueOn', (row) => row.tort?.due?.on ?? notApplicable), sortOnly: true},
     money('tortRecovered', (row) => row.tort?.recovered),
     money('tortOutstanding', ({tort}) => tort && getAssessedTortDebt(tort)),
-    {...money('outstanding', outstandingOf), summed: true},
+    {...money('outstanding', outstandingOf), summed: true, beside: 'sum:toReturn'},
     text('conditionFound', (row) => [row.conditionFound, row.ownCondition].filter(Boolean).join('\n')),
     text('recommendation', (row) => row.recommendation ?? null),
     ...inEnglish('agency', (row) => directory.get(row.agencyId)?.label),
@@ -144,5 +148,6 @@ export async function buildFindingColumns(
     {...named('repeat'), value: (row) => row.repeat ?? null, ...translatedCodes(repeatKinds, 'followUp.repeat', t)},
     text('repeatOf', (row) => row.repeatOf ?? notApplicable),
     {...day('responseDueOn', ({response}) => (response ? response.dueOn : notApplicable)), sortOnly: true},
+    {...money('recovered', recoveredOf), beside: 'sum:toReturn', compared: true},
   ]
 }

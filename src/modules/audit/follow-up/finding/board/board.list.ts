@@ -112,6 +112,11 @@ const asksAboutClosure = (query: ListQuery): boolean =>
     /closedOn|daysToClose/.test(name ?? ''),
   )
 
+/** Whether an address shows a table of money. A table by one dimension has the money owed unless it has a measure. */
+const addsUpMoney = ({countBy, measure}: ListQuery): boolean =>
+  Boolean(countBy) &&
+  (measure ? /toReturn|returned|recovered|outstanding|damage/i.test(measure) : !countBy?.includes(','))
+
 export const findingList = defineList<ListedFinding>({
   path: findingsPath,
   title: 'engagement.tab.findings',
@@ -132,6 +137,16 @@ export const findingList = defineList<ListedFinding>({
       title: 'followUp.reports.owed',
       query: {state: 'all', 'from.outstanding': '0.01', countBy: 'agency', measure: 'sum:outstanding'},
       keywords: 'เรียกเงินคืน หนี้ debt',
+    },
+    {
+      title: 'followUp.reports.money',
+      query: {state: 'all', 'from.toReturn': '0.01', countBy: 'agency', measure: 'sum:toReturn'},
+      keywords: 'เรียกเงินคืน ได้คืน หนี้ debt repaid',
+    },
+    {
+      title: 'followUp.reports.byYearAndSeverity',
+      query: {state: 'all', countBy: 'issuedOn,severity'},
+      keywords: 'ความรุนแรง ร้ายแรง เทียบปีก่อน serious trend',
     },
     {title: 'followUp.reports.byCategory', query: {state: 'all', countBy: 'category,issuedOn'}},
     {
@@ -176,13 +191,16 @@ export const findingList = defineList<ListedFinding>({
       shown: ['title', 'from', 'letter', 'category', 'agency', 'severity', 'issuedOn', 'dueOn', 'state'],
       href: ({id}) => findingPath(id),
       ...(needsClosed && {implied: {state: 'all'}}),
-      notes: needsNotes
-        ? await listDestroyedDataNotes(
-            deps.db,
-            units.map((id) => ({id})),
-            t,
-          )
-        : [],
+      notes: [
+        ...(addsUpMoney(query) ? [t('followUp.board.overlapsTorts')] : []),
+        ...(needsNotes
+          ? await listDestroyedDataNotes(
+              deps.db,
+              units.map((id) => ({id})),
+              t,
+            )
+          : []),
+      ],
       filters: () => loadFilters(request, filter, source.columns.find(({name}) => name === 'severity')?.order ?? []),
       page: ({isPlain}) => loadPageParts(request, units, filter, isPlain),
       keepsStoredValues: true,

@@ -110,8 +110,15 @@ async function listAuditorTasks(deps: Deps, caller: Caller, open: readonly Findi
     if (kind === 'followUp') return dueOn !== null && dueOn <= followUpSoonOn && task('myWork.followUp', {form})
     if (dueOn === null || dueOn >= today) return false
     const {followedUpOn} = finding
-    const isChased = followedUpOn !== null && followedUpOn > dueOn
-    return task(chaseLabels[kind], {form, ...(isChased && {dueOn: addDays(followedUpOn, chaseAgainDays)})})
+    if (followedUpOn === null || followedUpOn <= dueOn) return task(chaseLabels[kind], {form})
+    // The task's date is now the auditors' own, so its words name the agency's date too.
+    return task(chaseLabels[kind], {
+      form,
+      dueOn: addDays(followedUpOn, chaseAgainDays),
+      verb: {key: 'myWork.chaseAgain', values: {days: chaseAgainDays}},
+      lateLabel: 'myWork.chaseLate',
+      about: {key: 'myWork.lateSince', values: {title, day: dueOn}},
+    })
   }
   const isConcerned = ({finding}: FindingStep) =>
     can(ability, 'follow-up', 'Finding', finding) &&
