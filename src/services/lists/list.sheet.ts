@@ -61,6 +61,7 @@ async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Ro
   const figureFormats = across
     ? figureHeadings.map(() => numberFormat)
     : [undefined, ...measures.map(({column}) => chooseNumberFormat(column))]
+  const chart = buildSummaryChart(view, summary)
   return {
     headings: [
       across ? `${down.dimension.label} / ${across.dimension.label}` : down.dimension.label,
@@ -69,8 +70,7 @@ async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Ro
     ],
     widths: [40],
     numberFormats: [undefined, ...figureFormats],
-    chart:
-      down.keys.length > 0 ? {sheet: t('chart.sheet'), chart: buildSummaryChart(view, summary), numberFormat} : null,
+    chart: chart.categories.length > 0 ? {sheet: t('chart.sheet'), chart, numberFormat} : null,
     rows,
     count: rows.length,
     notes: [
