@@ -21,8 +21,8 @@ import {
 } from '#web'
 import {buildFieldError, optionalBaht, requiredText} from '#web/fields'
 import {entryRemovalFields, validateRemovalReason} from '../../forms.ts'
-import {itaResultList} from './ita-result.list.ts'
 import {recordItaResult, removeItaResult} from './measure.actions.ts'
+import {itaResultList} from './measure.list.ts'
 import {integrityMeasureCrumbs, measuresPage} from './measure.page.ts'
 import {
   findItaResult,
