@@ -98,7 +98,7 @@ export const referralList = defineList<ListedReferral>({
   isGrouped: true,
   exports: false,
   area: 'complaints',
-  liftedDefaults: {show: ['receivedOn', 'reportedOn', 'daysToAnswer']},
+  liftedDefaults: {show: ['receivedOn', 'reportedOn', 'daysToAnswer', 'answeredOn', 'answered', 'returned']},
   recordsBegin: createStartDateFinder(centreRecordKeepingStartSource),
   reports: [
     {title: 'link.reports.overdue', query: {countBy: 'agency,daysOverdue:band'}, keywords, allows: isInsideOffice},

@@ -128,6 +128,7 @@ export const planProgressList = defineList<Row>({
   isGrouped: true,
   exports: true,
   area: 'audit',
+  liftedDefaults: {year: 'dates'},
   reports: [
     {title: 'planProgress.reports.thisYear', query: {sort: 'state'}, keywords},
     {
