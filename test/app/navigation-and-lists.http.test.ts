@@ -102,7 +102,7 @@ test('the page of reports links to the amounts that each agency still owes', asy
   const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
   const reports: {label: string; href: string}[] = (await chief.getJson('/reports'))
     .json()
-    .areas.flatMap(({reports}: {reports: object[]}) => reports)
+    .areas.flatMap(({groups}: {groups: {reports: object[]}[]}) => groups.flatMap(({reports}) => reports))
   const href = reports.find(({label}) => label.startsWith('เงินค้างส่งคืน'))?.href ?? ''
   const {summary} = (await chief.getJson(href)).json()
   t.is(summary.total.cells.at(-1).text, '495,400')

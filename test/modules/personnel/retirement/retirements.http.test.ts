@@ -120,12 +120,12 @@ test('the retirements of ten years are counted by staff category, level or agenc
   const {total, quickFilters} = await read('/personnel/officials/retirements')
   t.deepEqual([total, quickFilters.length], [2, 3])
   for (const {href} of quickFilters) {
-    const {summary, notes} = await read(href)
+    const {summary, chips} = await read(href)
     t.like(summary.lines, [
       {key: '2570', count: 1},
       {key: '2571', count: 1},
     ])
-    t.regex(notes[0], /สิบปีข้างหน้า/)
+    t.regex(chips[0].label, /สิบปีข้างหน้า/)
     t.deepEqual(names(await read(summary.lines[1].href)), ['นายสอง ใจดี'])
   }
   t.is((await read('/personnel/officials/retirements?unit=x')).total, 0)

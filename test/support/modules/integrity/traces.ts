@@ -41,7 +41,6 @@ const plain = ({status, text, headers}: TestResponse): string =>
     .replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'REQUEST')
     .replace(/"ticket":"[^"]+/, 'TICKET')
     .replace(/"officer":"[^"]+/, 'ENCRYPTED OFFICER')
-    .replace(/"lastSeenAt":"[^"]+/g, 'SEEN')
 
 function difference(one: string, other: string): string {
   const at = Math.max(0, [...Array(one.length).keys()].findIndex((place) => one[place] !== other[place]) - 60)
@@ -53,7 +52,7 @@ const withoutIds = Object.keys(accessByRoute).flatMap((address) =>
 )
 
 /** Pages that are not compared, because they change constantly or show the reader's own recent activity. */
-const unsteady = /^\/(health|account|jobs)$/
+const unsteady = /^\/(health|account(\/sessions)?|jobs)$/
 
 /** Downloads a workbook, and returns a response whose `text` has the cells as CSV. */
 export async function downloadWorkbookAsCsv({url, cookie}: Client, path: string): Promise<TestResponse> {

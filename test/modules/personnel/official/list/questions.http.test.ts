@@ -131,7 +131,7 @@ test('the filter by last training also finds those who were never trained, but o
   t.deepEqual(await namesAt(hr, `${staff}?sort=lastTrainedOn`), ['ขจร', 'กมล', 'คมสัน'])
   t.deepEqual(await namesAt(hr, `${staff}?is.lastTrainedOn=(none)`), ['คมสัน'])
   const {text} = await downloadWorkbookAsCsv(hr, (await json(hr, untrained)).export.href)
-  t.regex(text, /อบรมครั้งล่าสุด\n.*ขจร.*\n.*คมสัน.*,$/)
+  t.regex(text, /อบรมครั้งล่าสุด\n.*ขจร.*\n.*คมสัน.*,\n,+\n\* /)
   t.is((await hr.get(`${staff}?notTrainedSince=31/2/2567`)).status, 422)
   const auditor = await as('auditor')
   t.is((await auditor.get(untrained)).status, 422)

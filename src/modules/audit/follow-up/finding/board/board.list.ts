@@ -1,13 +1,13 @@
 // The list of the province's findings, the most urgent first.
 
 import {can, canSome} from '#core'
-import {forbidden} from '#lib'
 import {defineList, type ListFilter, type ListQuery, type ListRequest, listFilteredColumnNames} from '#services/lists'
 import {createStartDateFinder} from '#services/settings'
 import {formatWithCommas} from '#thai'
 import {buildTranslatedOptions, toUntranslatedOptions} from '#web'
 import {agenciesById, agencyOptions, listAuditableAgencies} from '../../../agencies.ts'
 import {listDestroyedDataNotes} from '../../../disposal/gap.store.ts'
+import {requireOwnAuditUnit} from '../../../own-unit.ts'
 import {earliestAuditDatesSource} from '../../../records-begin.store.ts'
 import {recoveriesPath} from '../../recovery/recovery.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
@@ -173,8 +173,7 @@ export const findingList = defineList<ListedFinding>({
   async open(request) {
     const {deps, ability, query, today, purpose, t} = request
     const units = await listInspectableAuditUnitIds(deps.db, ability)
-    const [unitId] = units
-    if (unitId === undefined) throw forbidden()
+    const {id: unitId} = await requireOwnAuditUnit(deps.db, ability, 'inspect', 'Finding')
     const needsClosed = !query.state && asksAboutClosure(query)
     const filter = readBoardFilter(needsClosed ? {...query, state: 'all'} : query)
     // The import of findings reads the workbook of rows, which must therefore end with its last row.
