@@ -66,6 +66,11 @@ export type ListColumn<Row> = {
   /** The first whole number of each band after the lowest, ascending: `[30, 40]` gives below 30, 30–39, and 40 or more. */
   bands?: readonly number[]
   groupings?: readonly Grouping[]
+  /**
+   * Set this if a number can be known only in part. `of` names the parts that a row's value lacks. A total adds such a
+   * value, but also counts it as lacking. `describe` words how many records lack a part, for the notes of a table.
+   */
+  gaps?: {of(row: Row): readonly string[]; describe(gap: string, count: number): string}
   /** Shows the column's total without being asked. */
   summed?: boolean
   /**

@@ -4,7 +4,15 @@ import {formatWithCommas} from '#thai'
 import {formatMeasureName, listMeasures, type Measure, selectGroup} from './arrangement.ts'
 import {formatGroupHeading, formatSum} from './list-column.ts'
 import type {ArrangedRows, ListView} from './list-view.ts'
-import {type Axis, calculateTotals, type Figure, listTableMeasures, type Summary, type Totals} from './summary.ts'
+import {
+  type Axis,
+  calculateTotals,
+  describeGaps,
+  type Figure,
+  listTableMeasures,
+  type Summary,
+  type Totals,
+} from './summary.ts'
 
 export const formatMeasureLabel = <Row>(measure: Measure<Row> | null, t: Translate): string =>
   measure ? t(measure.isAverage ? 'list.averageOf' : 'list.sumOf', {column: measure.column.label}) : t('list.count')
@@ -31,13 +39,17 @@ export const listShownMeasures = <Row>({arrangement}: ListView<Row>, {measures, 
   across && !arrangement.measure ? [] : measures
 
 /** Says what the figures leave out. */
-export function listSummaryNotes<Row>(view: ListView<Row>, summary: Summary<Row>, {leftOut}: ArrangedRows<Row>) {
+export function listSummaryNotes<Row>(view: ListView<Row>, summary: Summary<Row>, {rows, leftOut}: ArrangedRows<Row>) {
   const {t} = view.request
   const {count, figures} = summary.cellAt(null)
   const inGroups = (axis: Axis<Row>, index: number) =>
     axis.keys.reduce((sum, key) => sum + (index === 0 ? summary.totalsAt(key) : summary.totalsAt(null, key)).count, 0)
+  const measures = listShownMeasures(view, summary)
+  // The further sums of a table are mostly parts of its first, and would repeat the same gaps.
+  const explained = new Set([...measures.slice(0, 1), ...view.arrangement.countBy].map(({column}) => column))
   return [
-    ...listShownMeasures(view, summary).flatMap((measure, index) => {
+    ...[...explained].flatMap((column) => describeGaps(rows, column, view.source)),
+    ...measures.flatMap((measure, index) => {
       const missing = figures[index]?.missing
       return missing ? t('list.lacksValues', {figure: formatMeasureLabel(measure, t), count: missing}) : []
     }),

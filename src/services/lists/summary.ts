@@ -3,10 +3,16 @@ import type {Day} from '#thai'
 import {type Arrangement, formatMeasureName, type Measure} from './arrangement.ts'
 import {type Dimension, listPeriodsBetween} from './dimensions.ts'
 import type {ListSource} from './list.ts'
-import {getRowGroupKey, isKnownGroupKey, notApplicable, sortDistinctColumnValues} from './list-column.ts'
+import {
+  getRowGroupKey,
+  isKnownGroupKey,
+  type ListColumn,
+  notApplicable,
+  sortDistinctColumnValues,
+} from './list-column.ts'
 import {isOpenPeriod} from './periods.ts'
 
-/** A sum or an average. `missing` counts the values that it lacks, and `value` is null if it has none. */
+/** A sum or an average. `missing` counts the values that it lacks in whole or in part, and `value` is null if it has none. */
 export type Figure = {value: number | null; missing: number}
 
 /**
@@ -32,8 +38,10 @@ function calculateFigure<Row>(rows: readonly Row[], {column, isAverage}: Measure
     const value = column.value(row)
     if (value === notApplicable) continue
     const id = recordIdOf?.(row)
-    if (typeof value !== 'number') missing = id === undefined ? missing + 1 : lacking.add(id).size
-    else if (id === undefined) add(value)
+    if (typeof value !== 'number' || column.gaps?.of(row).length)
+      missing = id === undefined ? missing + 1 : lacking.add(id).size
+    if (typeof value !== 'number') continue
+    if (id === undefined) add(value)
     else if (column.summedOncePerRecord) byRecord.set(id, Math.max(value, byRecord.get(id) ?? value))
     else byRecord.set(id, value + (byRecord.get(id) ?? 0))
   }
@@ -52,6 +60,14 @@ export const calculateTotals = <Row>(
   count: source.recordIdOf ? new Set(rows.map(source.recordIdOf)).size : rows.length,
   figures: measures.map((measure) => calculateFigure(rows, measure, source)),
 })
+
+/** Says of each part that a column's values lack, how many records lack it. */
+export function describeGaps<Row>(rows: readonly Row[], {gaps}: ListColumn<Row>, source: RecordKey<Row>): string[] {
+  if (!gaps) return []
+  const byGap = new Map<string, Row[]>()
+  for (const row of rows) for (const gap of gaps.of(row)) byGap.getOrInsert(gap, []).push(row)
+  return [...byGap].map(([gap, own]) => gaps.describe(gap, calculateTotals(own, [], source).count))
+}
 
 /** The measures of a table: the chosen one with those beside it, or else the sums that the list always shows. */
 export function listTableMeasures<Row>(

@@ -126,19 +126,21 @@ export function calculatePersonHalfYearLeave(person: OfficialLeaveProfile, half:
 }
 
 /**
- * Returns true if all of an official's vacation in a fiscal year is recorded. If an agency reports half-year totals
+ * Returns true if all of an official's vacation in a half-year is recorded. If an agency reports half-year totals
  * instead of entering leave forms, the totals must include a vacation figure, even if the agency has declared its
  * records complete.
  */
+export function isHalfYearVacationRecorded(person: OfficialLeaveProfile, half: LeaveDateRange): boolean {
+  const total = findHalfYearTotal(person, half)
+  if (half.to < person.enteredOn || (total && total.vacationHalves !== null)) return true
+  const hasFigures =
+    total && (total.leaveHalves || total.leaveTimes || total.lateTimes || total.unexcusedHalves || total.daysAway)
+  return !hasFigures && isHalfYearComplete(person, half)
+}
+
 export const isVacationFullyRecorded = (person: OfficialLeaveProfile, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
-  listFiscalHalfYears(year).every((half) => {
-    const total = findHalfYearTotal(person, half)
-    if (half.to < person.enteredOn || (total && total.vacationHalves !== null)) return true
-    const hasFigures =
-      total && (total.leaveHalves || total.leaveTimes || total.lateTimes || total.unexcusedHalves || total.daysAway)
-    return !hasFigures && isHalfYearComplete(person, half)
-  })
+  listFiscalHalfYears(year).every((half) => isHalfYearVacationRecorded(person, half))
 
 export const countVacationDaysOnlyInAgencyTotal = (
   person: OfficialLeaveProfile,

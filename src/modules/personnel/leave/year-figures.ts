@@ -9,10 +9,10 @@ import {
   limitedLeaveKinds,
   toLeaveLimitKind,
 } from './balance.ts'
-import {sumLeaveDays} from './days.ts'
+import {type LeaveDateRange, sumLeaveDays} from './days.ts'
 import {countHalfYearLeave} from './half-year.store.ts'
 import type {LeaveLaw} from './law.ts'
-import {getFiscalYearDateRange} from './leave.ts'
+import {getFiscalYearDateRange, listFiscalHalfYears} from './leave.ts'
 import {
   calculatePersonHalfYearLeave,
   countLeaveDaysOnlyInAgencyTotal,
@@ -20,6 +20,7 @@ import {
   filterLeaveInProfile,
   findHalfYearTotal,
   isHalfYearComplete,
+  isHalfYearVacationRecorded,
   isLeaveYearFullyRecorded,
   listLeaveInFiscalYear,
   listReportedHalves,
@@ -84,5 +85,46 @@ export function calculateLeaveYearFigures(
     left: isWhole && isLeaveUsageKnown(all, 'vacation', year, law) ? left : null,
     lateTimes: sumKnown(attendance.map(({lateTimes}) => lateTimes)),
     unexcusedDays: sumKnown(attendance.map(({unexcusedDays}) => unexcusedDays)),
+  }
+}
+
+/** A half-year for which a figure is not fully recorded: in all of its parts, or in one kind of leave. */
+export type LeaveGap = LeaveDateRange & {part: 'all' | 'sickAndPersonal' | 'vacation'}
+
+/**
+ * Lists what each figure of a year lacks in the half-years of which the official has `served` a day. Forms alone leave
+ * a gap, because others may exist only on paper.
+ */
+export function listLeaveYearGaps(person: OfficialLeaveProfile, year: number, served: LeaveDateRange) {
+  const halves = listFiscalHalfYears(year)
+    .filter(({from, to}) => from <= served.to && served.from <= to)
+    .map((half) => {
+      const total = findHalfYearTotal(person, half)
+      const isComplete = isHalfYearComplete(person, half)
+      const lacks = (reported?: number | null) => !isComplete && typeof reported !== 'number'
+      return {
+        half,
+        forms: !isComplete,
+        sickAndPersonal: lacks(total?.leaveHalves),
+        vacation: !isHalfYearVacationRecorded(person, half),
+        lateTimes: lacks(total?.lateTimes),
+        unexcusedDays: lacks(total?.unexcusedHalves),
+      }
+    })
+  const gapsIn = (figure: Exclude<keyof (typeof halves)[number], 'half'>): LeaveGap[] =>
+    halves.flatMap((each) => (each[figure] ? {...each.half, part: 'all'} : []))
+  const inForms = gapsIn('forms')
+  return {
+    total: halves.flatMap(({half, sickAndPersonal, vacation}): LeaveGap[] => {
+      if (!sickAndPersonal) return vacation ? [{...half, part: 'vacation'}] : []
+      return [{...half, part: vacation ? 'all' : 'sickAndPersonal'}]
+    }),
+    sick: inForms,
+    personal: inForms,
+    other: inForms,
+    vacation: gapsIn('vacation'),
+    withoutForms: gapsIn('sickAndPersonal'),
+    lateTimes: gapsIn('lateTimes'),
+    unexcusedDays: gapsIn('unexcusedDays'),
   }
 }

@@ -20,23 +20,29 @@ import {
 } from './people.page.ts'
 import {loadOfficialLeaveProfiles} from './person.store.ts'
 import {type LeaveTablePerson, loadLeaveTableRows, omitLeaveAfterTransfer} from './table-rows.ts'
-import {calculateLeaveYearFigures} from './year-figures.ts'
+import {calculateLeaveYearFigures, type LeaveGap, listLeaveYearGaps} from './year-figures.ts'
 
 type Figures = ReturnType<typeof calculateLeaveYearFigures>
+type Gaps = ReturnType<typeof listLeaveYearGaps>
 
 /** `figures` is calculated only for the rows that are shown, unless a figure orders or groups the table. */
-type Row = LeaveTablePerson & {figures?: Figures}
+type Row = LeaveTablePerson & {figures?: Figures; gaps?: Gaps}
 
 const columnsWithoutFigures = ['name', 'unit', 'served', 'agency']
 
-async function withFigures(deps: Deps, rows: readonly Row[], year: number): Promise<readonly Row[]> {
+async function withFigures(deps: Deps, rows: readonly Row[], year: number, today: Day): Promise<readonly Row[]> {
   if (rows.every(({figures}) => figures)) return rows
   const law = await loadLeaveLaw(deps, deps.db)
   const people = await loadOfficialLeaveProfiles(deps.db, pluckIds(rows))
-  return rows.map((row) => ({
-    ...row,
-    figures: calculateLeaveYearFigures(omitLeaveAfterTransfer(people.get(row.id)!, row), year, law, row.counted),
-  }))
+  const elapsed = {from: getFiscalYearDateRange(year).from, to: today}
+  return rows.map((row) => {
+    const person = omitLeaveAfterTransfer(people.get(row.id)!, row)
+    return {
+      ...row,
+      figures: calculateLeaveYearFigures(person, year, law, row.counted),
+      gaps: listLeaveYearGaps(person, year, row.served ?? elapsed),
+    }
+  })
 }
 
 /** `_law` is only part of the cache key, so that the rows are reloaded when the office's rules change. */
@@ -50,7 +56,7 @@ const readAllRows = cached(
     _law: unknown[],
   ): Promise<readonly Row[]> => {
     const {rows} = await loadLeaveTableRows(db, ability, {q, unit, period: getFiscalYearDateRange(year), today})
-    return needsFigures ? withFigures(deps, rows, year) : rows
+    return needsFigures ? withFigures(deps, rows, year, today) : rows
   },
 )
 
@@ -64,11 +70,31 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Row>[]
     sortOnly: true,
     unrecordedLabel: t('leave.unrecorded'),
   })
-  const summed = (name: keyof Figures) => ({...figure(name), summed: true})
+  const gapLabels = new Map<string, string>()
+  const labelOf = ({part, from, to}: LeaveGap) =>
+    gapLabels.getOrInsertComputed(part + from, () => t(`leave.year.gap.${part}`, {from, to}))
+  const listGaps = (name: keyof Gaps, row: Row) => row.gaps?.[name].map(labelOf) ?? []
+  function partlyKnown(name: keyof Gaps, label?: string): ListColumn<Row> {
+    const column = figure(name, label)
+    const describe = (gap: string, count: number) => t('leave.year.peopleLack', {figure: column.label, gap, count})
+    return {...column, gaps: {of: (row) => listGaps(name, row), describe}}
+  }
+  const remarked = (name: keyof Gaps, label?: string): ListColumn<Row> => ({
+    ...partlyKnown(name, label),
+    remarks: (row) =>
+      row.figures?.[name] === null ? [] : listGaps(name, row).map((gap) => t('leave.year.lacks', {gap})),
+  })
+  const summed = (name: keyof Gaps) => ({...partlyKnown(name), summed: true})
+  const gapColumn = (name: keyof Gaps, label: string): ListColumn<Row> => ({
+    name: `${name}Gaps`,
+    label: t('leave.year.gapsOf', {figure: t(label)}),
+    value: (row) => listGaps(name, row).join('; ') || notApplicable,
+    sortOnly: true,
+  })
   return [
     name,
     unit,
-    {...summed('total'), compared: true, bands: [1, 6, 11, 24]},
+    {...remarked('total'), summed: true, compared: true, bands: [1, 6, 11, 24]},
     ...(['sick', 'personal', 'vacation'] as const).map(summed),
     {...summed('other'), under: 'total'},
     {...figure('carried'), under: 'left', summedOncePerRecord: true},
@@ -79,13 +105,17 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Row>[]
       summedOncePerRecord: true,
     },
     summed('withoutForms'),
-    {...figure('lateTimes', 'leaveTotal.column.lateTimes'), bands: [1, 4, 9]},
-    figure('unexcusedDays', 'leaveTotal.column.unexcusedDays'),
+    {...remarked('lateTimes', 'leaveTotal.column.lateTimes'), bands: [1, 4, 9]},
+    remarked('unexcusedDays', 'leaveTotal.column.unexcusedDays'),
+    gapColumn('total', 'leave.year.total'),
+    gapColumn('lateTimes', 'leaveTotal.column.lateTimes'),
+    gapColumn('unexcusedDays', 'leaveTotal.column.unexcusedDays'),
     {
       name: 'unrecorded',
       label: t('leave.year.unrecordedPeople'),
       kind: 'number',
-      value: ({figures: it}) => Number(!it || [it.sick, it.personal, it.vacation, it.other].includes(null)),
+      value: ({figures: it, gaps}) =>
+        Number(!it || [it.sick, it.personal, it.vacation, it.other].includes(null) || gaps?.total.length !== 0),
       sortOnly: true,
       summed: true,
       summedOncePerRecord: true,
@@ -149,7 +179,7 @@ export const leaveYearList = defineList<Row>({
         const law = [deps.officeLaw.changes, deps.officeLaw.today]
         return readAllRows(deps.db, deps, ability, [q, unit, year, today], needsFigures, law)
       },
-      withDetails: (rows) => withFigures(deps, rows, year),
+      withDetails: (rows) => withFigures(deps, rows, year, today),
       href: ({id, mayOpen}) => (mayOpen ? withQuery(officialLeavePath(id), {year}) : null),
       search: {hint: 'leave.search', isOwn: true},
       filters: () => [{name: 'unit', label: 'leave.field.unit', options: offices()}],

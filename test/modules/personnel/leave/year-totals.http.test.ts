@@ -67,3 +67,34 @@ test('the example’s leave of 2569 by agency adds up to the totals that were re
   const {summary} = await readPageModel(hr, `${leaveYearPath}?year=2569&countBy=agency`)
   t.like(summary.total.cells.slice(1, 3), [{value: 856.5}, {value: null}])
 })
+
+test('a year with totals for one half says which half it lacks, and for how many people', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
+  for (const [column, value, people] of [
+    ['total', 856.5, 391],
+    ['lateTimes', 312, 378],
+  ]) {
+    const query = `year=2569&countBy=agency&measure=sum:${column}`
+    const {summary, notes, summaryChart} = await readPageModel(hr, `${leaveYearPath}?${query}`)
+    const gap = /ยังขาดข้อมูลช่วง 1 ต.* 2568 ถึง 31 ม.* 2569 ของบุคลากร 378 คน/
+    t.like(summary.total.cells[1], {value, lacks: `ขาดข้อมูล ${people} รายการ`})
+    t.regex(notes.join('\n'), gap)
+    t.regex(JSON.stringify(summaryChart), /\d\*/)
+    t.regex((await readReportLines(hr, `${leaveYearPath}/export.xlsx?${query}`)).join('\n'), gap)
+  }
+  const [{total, cells}] = (await readPageModel(hr, `${leaveYearPath}?year=2569&q=กนกวรรณ ภูมาบุตร`)).items
+  t.is(total, 0)
+  t.regex(JSON.stringify(cells[1].lines), /ยังขาดข้อมูลช่วง 1 ต.ค. 2568.*ยังขาดวันลาพักผ่อนช่วง 1 เม.ย. 2569/)
+})
+
+test('an official’s row says what its total lacks, which is never a half-year that has not begun', async (t) => {
+  const {hr, report, readColumn} = await setUp(t)
+  const readTotal = async () => (await readPageModel(hr, leaveYearPath)).items[0].cells[1]
+  await report(winter, {leaveDays: '0'})
+  t.regex((await readTotal()).lines[0]?.text ?? '', /^ยังขาดวันลาพักผ่อนช่วง 1 ต.* 2569 ถึง 31 ม.* 2570$/)
+  t.regex((await readColumn('', /^ส่วนที่ยังขาด: วันลารวม/))[0] ?? '', /^วันลาพักผ่อนช่วง 1 ต/)
+  await report(winter, {leaveDays: '0', vacationDays: '2'})
+  const {text, lines} = await readTotal()
+  t.deepEqual([text, lines], ['2', []])
+})
