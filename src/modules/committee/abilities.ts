@@ -55,7 +55,16 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow('place', 'AgendaOffer', ownUnits)
     allow('propose', 'Committee', ownUnits)
     allow('read', 'Reading', {...ownUnits, subject: {$in: [...subjects]}})
-    allow('read', 'Reading', {type: {$in: ['committee.meetings.exported', 'committee.assignments.exported']}})
+    allow('read', 'Reading', {
+      type: {
+        $in: [
+          'committee.meetings.exported',
+          'committee.assignments.exported',
+          'committee.resolution.exported',
+          'committee.resolution.tasks-exported',
+        ],
+      },
+    })
     // `seat` lets the secretary choose officials and positions for a committee seat, and reveals only their names.
     for (const subject of ['Official', 'Position'] as const) allow('seat', subject, ownUnits)
     allow('request', 'Invitation', ownUnits)

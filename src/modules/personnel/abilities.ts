@@ -90,6 +90,7 @@ const registerExports = [
   'personnel.statistics.exported',
   'personnel.position.exported',
   'personnel.order.exported',
+  'personnel.leave.exported',
   'personnel.commission-letters.exported',
 ]
 

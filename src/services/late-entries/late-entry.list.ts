@@ -3,6 +3,7 @@
 import {canSome, type Deps, recordKinds, type Translate} from '#core'
 import {applyDisclosureRules, describeEventType, loadDisclosedNames, type RowWithAccessLevel} from '#services/history'
 import {
+  buildUncountedListExportEvent,
   defineList,
   hiddenValue,
   type ListColumn,
@@ -198,8 +199,8 @@ const lateEntryList = defineList<Row>({
       keywords: 'บันทึกช้า ย้อนหลัง backdated late',
     },
   ],
-  open(request) {
-    const {deps, ability, t} = request
+  async open(request) {
+    const {deps, ability, purpose, t} = request
     const {source, tabs} = openEntries(request, lateEntriesPath, selectLateEntriesForOversight(deps.db, ability))
     return {
       ...source,
@@ -209,11 +210,8 @@ const lateEntryList = defineList<Row>({
         tabs,
         empty: {why: t('paperRecord.none')},
       }),
-      exportEventOf: (rows) => ({
-        type: 'paper.record.exported',
-        subject: 'PaperRecord',
-        subjectId: 'all',
-        after: {rows},
+      ...(purpose === 'export' && {
+        exportEventOf: await buildUncountedListExportEvent(deps.db, 'paper.record.exported'),
       }),
     }
   },

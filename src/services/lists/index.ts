@@ -27,7 +27,7 @@ export {
   toPlainNumber,
   translatedCodes,
 } from './list-column.ts'
-export {buildListExportEvent} from './list-export.store.ts'
+export {buildListExportEvent, buildUncountedListExportEvent} from './list-export.store.ts'
 export {buildListRequest, openListView, readPages} from './list-view.ts'
 export {pageByOffset} from './offset-pages.ts'
 export {readyReportPath, reportsPath, savedViewPath, savedViews, saveViewPath} from './saved-view.ts'

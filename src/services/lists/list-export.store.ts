@@ -14,3 +14,9 @@ export async function buildListExportEvent(db: Reader, type: string, more = {}):
   const unitId = province?.id ?? null
   return (rows) => ({type, subject: 'Unit', subjectId: unitId ?? 'all', unitId, after: {...more, rows}})
 }
+
+/** Builds the event of an export without the number of rows, which would reveal secret records to the trail's readers. */
+export async function buildUncountedListExportEvent(db: Reader, type: string): Promise<() => NewEvent> {
+  const {after: _, ...event} = (await buildListExportEvent(db, type))(0)
+  return () => event
+}

@@ -1,7 +1,7 @@
 // The list of the role assignments that a signed order has confirmed.
 import {canSome} from '#core'
 import {buildGrantRows, selectGrantsConfirmedByOrder} from '#services/accounts'
-import {defineList} from '#services/lists'
+import {buildListExportEvent, defineList} from '#services/lists'
 import type {Day} from '#thai'
 import {roleOrdersPath} from './role-order.ts'
 
@@ -15,7 +15,7 @@ export const roleOrderList = defineList<OrderedGrant>({
   allows: (ability) => canSome(ability, 'follow', 'RoleGrant'),
   isGrouped: false,
   exports: true,
-  open: ({deps, ability, lang, t}) => ({
+  open: async ({deps, ability, purpose, lang, t}) => ({
     columns: [
       {
         name: 'name',
@@ -46,11 +46,6 @@ export const roleOrderList = defineList<OrderedGrant>({
       },
       empty: {why: t('identity.order.none')},
     }),
-    exportEventOf: (rows) => ({
-      type: 'identity.role-grant.exported',
-      subject: 'RoleGrant',
-      subjectId: 'all',
-      after: {rows},
-    }),
+    ...(purpose === 'export' && {exportEventOf: await buildListExportEvent(deps.db, 'identity.role-grant.exported')}),
   }),
 })

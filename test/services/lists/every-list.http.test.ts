@@ -4,6 +4,7 @@ import {read, utils} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
 import {type Module, translator} from '#core'
 import {describeEventType} from '#services/history'
+import {accessEventTypes} from '#services/history/text.ts'
 import {addDays} from '#thai'
 import {withQuery} from '#web'
 import {type Client, serve} from '../../support/app.ts'
@@ -122,11 +123,18 @@ for (const module of modulesWithLists) {
       const cellsOf = (rows: Item[]) => rows.map(({cells}) => cells)
       t.deepEqual(cellsOf((await readPage(client, page.print)).items), cellsOf(items), page.print)
       if (!page.export) continue
-      const events = deps.db.selectFrom('event').select('type').where('type', 'like', '%exported').orderBy('id')
+      const events = deps.db.selectFrom('event').select(['id', 'type']).where('type', 'like', '%exported').orderBy('id')
       const before = (await events.execute()).length
       await checkWorkbook(t, opened, path, items)
       const [event] = (await events.execute()).slice(before)
       t.true(event !== undefined && describeEventType(event.type, th) !== th('event.other'), `${path} logs no export`)
+      const trail = await readPage(client, withQuery('/trail', {type: event?.type}))
+      const logged = (await events.execute()).slice(before).map(({id}) => id)
+      t.true(
+        trail.items.some(({id}: Item) => logged.includes(id ?? '')),
+        `the trail does not show ${event?.type} to the account that exported ${path}`,
+      )
+      t.true(accessEventTypes().includes(event?.type ?? ''), `every reader of the record sees ${event?.type}`)
       const sorted = page.columns.at(-1).sort?.href
       if (sorted) await checkWorkbook(t, opened, sorted, await readItems(client, sorted))
     }

@@ -1,7 +1,13 @@
 // The register of the resolutions that the reader may see, the latest first.
 
 import {canSome, type Translate} from '#core'
-import {defineList, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import {
+  buildUncountedListExportEvent,
+  defineList,
+  type ListColumn,
+  notApplicable,
+  translatedCodes,
+} from '#services/lists'
 import {createStartDateFinder} from '#services/settings'
 import {buildTranslatedOptions} from '#web'
 import {choiceFilter, idFilter, readFilters} from '#web/fields'
@@ -76,7 +82,7 @@ export const resolutionList = defineList<ResolutionRow>({
       keywords: 'มติที่ประชุม เห็นชอบ ไม่ผ่าน carried defeated',
     },
   ],
-  open(request) {
+  async open(request) {
     const {deps, ability, query, purpose, t} = request
     const {committee, kind} = readFilters(query, {committee: idFilter, kind: choiceFilter(agendaItemKinds)})
     const filter = {
@@ -104,11 +110,8 @@ export const resolutionList = defineList<ResolutionRow>({
         tabs: buildRegisterTabs(resolutionsPath, t),
         empty: {why: t('resolutions.none'), todo: t('resolutions.noneTodo')},
       }),
-      exportEventOf: (rows) => ({
-        type: 'committee.resolution.exported',
-        subject: resolutionSubject,
-        subjectId: 'all',
-        after: {rows},
+      ...(purpose === 'export' && {
+        exportEventOf: await buildUncountedListExportEvent(deps.db, 'committee.resolution.exported'),
       }),
     }
   },

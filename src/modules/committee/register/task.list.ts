@@ -3,6 +3,7 @@
 import {can, canSome} from '#core'
 import {agencyColumn, findDepartedOfficialIds, type UnitDirectory, unitDirectory} from '#modules/personnel'
 import {
+  buildUncountedListExportEvent,
   defineList,
   type ListColumn,
   type ListQuery,
@@ -113,7 +114,7 @@ export const resolutionTaskList = defineList<Row>({
     },
   ],
   async open(request) {
-    const {deps, ability, query, today, t} = request
+    const {deps, ability, query, purpose, today, t} = request
     const implied: ListQuery = query['is.state'] === 'done' && !query.show ? {show: 'all'} : {}
     const {show = 'open'} = readFilters({...query, ...implied}, {show: choiceFilter(scopes)})
     const link = (label: string, parameters: Record<string, string>) => ({
@@ -164,11 +165,8 @@ export const resolutionTaskList = defineList<Row>({
         ],
         empty: {why: t('resolutions.tasks.none'), todo: t('resolutions.tasks.noneTodo')},
       }),
-      exportEventOf: (rows) => ({
-        type: 'committee.resolution.tasks-exported',
-        subject: resolutionSubject,
-        subjectId: 'all',
-        after: {rows},
+      ...(purpose === 'export' && {
+        exportEventOf: await buildUncountedListExportEvent(deps.db, 'committee.resolution.tasks-exported'),
       }),
     }
   },

@@ -107,7 +107,9 @@ export const leaveList = defineList<Row>({
       keywords: 'ใครลา ไม่อยู่ วันนี้ สัปดาห์หน้า away absent today week',
     },
   ],
-  async open({deps: {db}, ability, query, today, t}) {
+  async open(request) {
+    const {deps, ability, query, today, t} = request
+    const {db} = deps
     const directory = await unitDirectory(db)
     const filter = readLeaveFilter(query, directory, today)
     const years = [1, 0, -1, -2, -3, -4].map((offset) => fiscalYearOf(today) + offset)
@@ -143,7 +145,7 @@ export const leaveList = defineList<Row>({
         tabs: leaveTabs('records', today, t),
         empty: {why: t('leave.list.none')},
       }),
-      exportEventOf: buildLeaveExportEvent,
+      ...(await buildLeaveExportEvent(request)),
     }
   },
 })

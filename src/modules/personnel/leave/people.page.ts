@@ -1,7 +1,7 @@
 // What the two tables with a row for each person share: the year's leave, and the half-year's totals.
 
-import type {NewEvent, Translate} from '#core'
-import type {ListColumn, ListQuery, ListRequest} from '#services/lists'
+import type {Translate} from '#core'
+import {buildListExportEvent, type ListColumn, type ListQuery, type ListRequest} from '#services/lists'
 import {formatNumber} from '#thai'
 import {agencyColumn} from '../list-columns.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
@@ -73,9 +73,5 @@ export function describeLeaveMismatch(figures: Figures, name: string, t: Transla
 export const formatLeaveFigure = (figures: Figures, name: string, t: Translate): string | null =>
   describeLeaveMismatch(figures, name, t) ?? (typeof figures[name] === 'number' ? formatNumber(figures[name]) : null)
 
-export const buildLeaveExportEvent = (rows: number): NewEvent => ({
-  type: 'personnel.leave.exported',
-  subject: 'OfficialLeave',
-  subjectId: 'all',
-  after: {rows},
-})
+export const buildLeaveExportEvent = async ({deps, purpose}: ListRequest) =>
+  purpose === 'export' ? {exportEventOf: await buildListExportEvent(deps.db, 'personnel.leave.exported')} : {}

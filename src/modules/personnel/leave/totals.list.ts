@@ -156,7 +156,7 @@ export const leaveTotalList = defineList<Row, LeaveDateRange>({
           complete: await describeCompleteOffices(request, half, directory, offices()),
         },
       }),
-      exportEventOf: buildLeaveExportEvent,
+      ...(await buildLeaveExportEvent(request)),
     }
   },
 })

@@ -191,7 +191,7 @@ export const leaveYearList = defineList<Row>({
         years: buildLeaveYearLinks(year, leaveYearPath, {q, unit}),
         empty: {why: t('leave.nobody')},
       }),
-      exportEventOf: buildLeaveExportEvent,
+      ...(await buildLeaveExportEvent(request)),
     }
   },
 })
