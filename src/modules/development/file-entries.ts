@@ -28,7 +28,12 @@ export async function openFileEntries(
   const wanted: FileEntryQuery = {kind, action: purpose === 'export' ? 'export' : 'read', name}
   const all: ListColumn<FileEntry>[] = [
     {...nameColumn<FileEntry>(t), width: 'wide'},
-    agencyColumn<FileEntry>(await unitDirectory(db), (row) => row.unitId, t),
+    agencyColumn<FileEntry>(
+      await unitDirectory(db),
+      (row) => row.unitId,
+      t,
+      (row) => row.validFrom,
+    ),
     ...columns,
     {
       name: 'staffKind',

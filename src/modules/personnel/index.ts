@@ -222,6 +222,7 @@ export {loadUnitChoices} from './unit/unit-choices.ts'
 export {
   type DirectoryUnit,
   loadUnitDirectoryOnDate,
+  officeIdOnDate,
   type UnitDirectory,
   unitDirectory,
   unitFilter,

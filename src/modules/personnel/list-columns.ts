@@ -1,10 +1,11 @@
 // The columns that several lists of people and posts share for sorting and counting.
 import {type Ability, canSome, type Translate} from '#core'
 import {type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import type {Day} from '#thai'
 import {formatPositionLevel} from './official/official.ts'
 import {type OrderState, orderPath} from './order/order.ts'
 import {rankedPositionLevels} from './position/position-level.ts'
-import {buildSuccessorLookup, type UnitDirectory} from './unit/unit-directory.ts'
+import {buildSuccessorLookup, officeIdOnDate, type UnitDirectory} from './unit/unit-directory.ts'
 
 type Named = {firstName: string; surname: string}
 
@@ -19,10 +20,16 @@ export const nameColumn = <Row extends Named>(t: Translate): ListColumn<Row> => 
   sortOnly: true,
 })
 
-const ministryGrouping = (directory: UnitDirectory, t: Translate) => ({
+/**
+ * Returns the day that a row is about, so that a later merger does not move it to another agency. Null is a day before
+ * all recorded changes. Undefined is for a row about the present, such as open work.
+ */
+type DayOf<Row> = (row: Row) => Day | null | undefined
+
+const ministryGrouping = <Row>(directory: UnitDirectory, t: Translate, dayOf?: DayOf<Row>) => ({
   name: 'ministry',
   label: t('roster.field.ministry'),
-  keyOf: (id: string) => directory.get(directory.get(id)?.officeId ?? '')?.ministry || null,
+  keyOf: (id: string, row: Row) => directory.get(officeIdOnDate(directory, id, dayOf?.(row)) ?? '')?.ministry || null,
 })
 
 const unitLabel = (directory: UnitDirectory, t: Translate) => (id: string) =>
@@ -49,13 +56,14 @@ export const agencyColumn = <Row>(
   directory: UnitDirectory,
   unitOf: (row: Row) => string | null,
   t: Translate,
+  dayOf?: DayOf<Row>,
 ): ListColumn<Row> => ({
   name: 'agency',
   label: t('roster.field.agency'),
-  value: (row) => directory.get(unitOf(row) ?? '')?.officeId ?? null,
+  value: (row) => officeIdOnDate(directory, unitOf(row) ?? '', dayOf?.(row)),
   valueLabel: unitLabel(directory, t),
   groupLabel: ownUnitLabel(directory, t),
-  groupings: [ministryGrouping(directory, t)],
+  groupings: [ministryGrouping(directory, t, dayOf)],
   width: 'wide',
   isSelfExplanatory: true,
 })
@@ -64,7 +72,7 @@ export const agencyColumn = <Row>(
 export const unitColumn = <Row>(
   directory: UnitDirectory,
   t: Translate,
-  {name, label, unitOf}: {name: string; label: string; unitOf: ListColumn<Row>['value']},
+  {name, label, unitOf, dayOf}: {name: string; label: string; unitOf: ListColumn<Row>['value']; dayOf?: DayOf<Row>},
 ): ListColumn<Row> => ({
   name,
   label,
@@ -75,11 +83,11 @@ export const unitColumn = <Row>(
     {
       name: 'office',
       label: t('roster.field.wholeAgency'),
-      keyOf: (id) => directory.get(id)?.officeId ?? null,
+      keyOf: (id, row) => officeIdOnDate(directory, id, dayOf?.(row)),
       keyLabel: unitLabel(directory, t),
       groupLabel: ownUnitLabel(directory, t),
     },
-    ministryGrouping(directory, t),
+    ministryGrouping(directory, t, dayOf),
     ...listSuccessorGroupings(directory, t),
   ],
   width: 'wide',

@@ -24,7 +24,10 @@ export type Dimension<Row> = ListColumn<Row> & {
 
 type Words = {t: Translate; lang: Lang}
 
-function derive<Row>(column: ListColumn<Row>, {name, label, keyOf, keyLabel, groupLabel}: Grouping): Dimension<Row> {
+function derive<Row>(
+  column: ListColumn<Row>,
+  {name, label, keyOf, keyLabel, groupLabel}: Grouping<Row>,
+): Dimension<Row> {
   const {unrecordedLabel, notApplicableLabel} = column
   return {
     column,
@@ -33,7 +36,7 @@ function derive<Row>(column: ListColumn<Row>, {name, label, keyOf, keyLabel, gro
     variant: label,
     value(row) {
       const value = column.value(row)
-      return typeof value === 'symbol' || value === null || value === '' ? value : keyOf(String(value))
+      return typeof value === 'symbol' || value === null || value === '' ? value : keyOf(String(value), row)
     },
     ...(keyLabel && {valueLabel: keyLabel}),
     ...(groupLabel && {groupLabel}),

@@ -15,12 +15,12 @@ export type ColumnValue = string | number | null | typeof hiddenValue
 type CellRemark = string | {text: string; tone: string | null} | null | undefined | false
 
 /** A coarser way to group a column's values, such as units by their ministry. */
-export type Grouping = {
+export type Grouping<Row> = {
   /** Follows the column's name in an address, as in `countBy=agency:ministry`. */
   name: string
   label: string
   /** Returns the key of the group to which a value belongs, or null if that is not recorded. */
-  keyOf(value: string): string | null
+  keyOf(value: string, row: Row): string | null
   keyLabel?(key: string): string
   groupLabel?(key: string): string | null
 }
@@ -65,7 +65,7 @@ export type ListColumn<Row> = {
   sortOnly?: boolean
   /** The first whole number of each band after the lowest, ascending: `[30, 40]` gives below 30, 30–39, and 40 or more. */
   bands?: readonly number[]
-  groupings?: readonly Grouping[]
+  groupings?: readonly Grouping<Row>[]
   /**
    * Set this if a number can be known only in part. `of` names the parts that a row's value lacks. A total adds such a
    * value, but also counts it as lacking. `describe` words how many records lack a part, for the notes of a table.

@@ -40,7 +40,9 @@ export const expectedReports: ExpectedReports = {
       const officeOf = await readOfficeIds(db)
       const accused = await db.selectFrom('accused').selectAll().where('removedReason', 'is', null).execute()
       return tally(await readComplaints(db, today, reader), ({id, receivedOn}) => {
-        const offices = new Set(accused.flatMap((who) => (who.docketId === id && officeOf(who.agencyId)) || []))
+        const offices = new Set(
+          accused.flatMap((who) => (who.docketId === id && officeOf(who.agencyId, receivedOn)) || []),
+        )
         return [offices.size > 1 ? 'several' : ([...offices][0] ?? null), fiscalYear(receivedOn)]
       })
     },

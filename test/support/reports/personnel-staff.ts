@@ -2,6 +2,7 @@
 import type {Deps} from '#core'
 import type {Day} from '#thai'
 import {average, band, type ExpectedReports, fiscalQuarter, fiscalYear, tally} from './expected.ts'
+import {readOfficeIds} from './offices.ts'
 
 type Db = Deps['db']
 
@@ -14,11 +15,7 @@ const wholeYears = (from: Day, to: Day) =>
 
 /** Reads each official with the agency of today, and with lookups of the status and the posting on any day. */
 async function readOfficials(db: Db) {
-  const units = new Map((await db.selectFrom('unit').selectAll().execute()).map((unit) => [unit.id, unit]))
-  function agencyOf(id: string | undefined): string | null {
-    const unit = units.get(id ?? '')
-    return unit?.parentId && ['group', 'audit-unit'].includes(unit.kind) ? agencyOf(unit.parentId) : (unit?.id ?? null)
-  }
+  const agencyOf = await readOfficeIds(db)
   const statuses = Map.groupBy(
     await db
       .selectFrom('officialStatus')
@@ -51,8 +48,8 @@ async function readOfficials(db: Db) {
         ...new Set([row.enteredOn, ...(statuses.get(row.id) ?? []).flatMap(({validFrom}) => validFrom ?? [])]),
       ].sort(),
       servesOn: (day: Day) => row.enteredOn <= day && statusOn(day)?.status !== left,
-      agencyOn: (day: Day) => agencyOf(postingOn(day)?.unitId),
-      firstAgency: agencyOf(postings.get(row.id)?.[0]?.unitId ?? row.unitId),
+      agencyOn: (day: Day) => agencyOf(postingOn(day)?.unitId ?? null, day),
+      firstAgency: agencyOf(postings.get(row.id)?.[0]?.unitId ?? row.unitId, ''),
     }
   })
 }

@@ -1,12 +1,13 @@
 // Reads where officials served, for the calculations of expected reports.
 import type {Database, Deps} from '#core'
-import {leftServiceStatus, unitDirectory} from '#modules/personnel'
+import {leftServiceStatus} from '#modules/personnel'
 import type {Day} from '#thai'
+import {readOfficeIds} from './offices.ts'
 
 const findInForce = <Row extends {validFrom: Day | null}>(rows: readonly Row[], day: Day) =>
   rows.findLast(({validFrom}) => (validFrom ?? '') <= day)
 
-/** `agenciesOn` is the date on which work groups are assigned to their agencies. The default is today. */
+/** `agenciesOn` is the date on which work groups are assigned to their agencies. The default is the day in question. */
 export async function readServiceHistories(db: Deps['db'], agenciesOn?: Day) {
   const read = <Table extends 'officialPosting' | 'officialStatus'>(table: Table) =>
     db
@@ -19,7 +20,7 @@ export async function readServiceHistories(db: Deps['db'], agenciesOn?: Day) {
       .execute() as unknown as Promise<Database[Table][]>
   const postings = Map.groupBy(await read('officialPosting'), ({officialId}) => officialId)
   const statuses = Map.groupBy(await read('officialStatus'), ({officialId}) => officialId)
-  const directory = await unitDirectory(db, agenciesOn)
+  const officeOf = await readOfficeIds(db)
   const officials = await db.selectFrom('official').selectAll().execute()
   return new Map(
     officials.map((official) => {
@@ -32,7 +33,7 @@ export async function readServiceHistories(db: Deps['db'], agenciesOn?: Day) {
         postingOn,
         statusOn: (day: Day) => findInForce(stated, day),
         hasLeftOn: (day: Day) => findInForce(stated, day)?.status === leftServiceStatus,
-        agencyOn: (day: Day) => directory.get(postingOn(day)?.unitId ?? official.unitId)?.officeId ?? null,
+        agencyOn: (day: Day) => officeOf(postingOn(day)?.unitId ?? official.unitId, agenciesOn ?? day),
       }
       return [official.id, history]
     }),

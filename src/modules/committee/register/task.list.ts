@@ -34,7 +34,12 @@ const stateLabels: Record<string, string> = {
 
 function buildColumns(directory: UnitDirectory, {today, t}: ListRequest): ListColumn<Row>[] {
   const isOverdue = (row: Row) => classifyTaskTimeliness(row, today) === 'overdue'
-  const agency = agencyColumn<Row>(directory, (row) => row.ownerUnitId, t)
+  const agency = agencyColumn<Row>(
+    directory,
+    (row) => row.ownerUnitId,
+    t,
+    (row) => row.doneOn ?? undefined,
+  )
   return [
     {
       name: 'what',

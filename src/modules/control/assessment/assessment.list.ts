@@ -2,7 +2,7 @@
 import {canSome} from '#core'
 import {unitColumn, unitDirectory} from '#modules/personnel'
 import {defineList, fiscalYearColumn, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
-import {daysBetween, fiscalYearOf} from '#thai'
+import {daysBetween, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {assessmentPath, assessmentSubject, assessmentsPath, reportSubject} from '../control.ts'
 import {controlHomeCrumb} from '../forms.ts'
 import {controlStateBadge} from '../page.ts'
@@ -51,7 +51,10 @@ export const controlAssessmentList = defineList<Row>({
     const agency = {name: 'agency', label: t('roster.field.agency'), unitOf: (row: Row) => row.unitId}
     return {
       columns: [
-        {...unitColumn(await unitDirectory(db), t, agency), text: (row) => row.agency},
+        {
+          ...unitColumn(await unitDirectory(db), t, {...agency, dayOf: (row) => fiscalYearEnd(row.fiscalYear)}),
+          text: (row) => row.agency,
+        },
         fiscalYearColumn(t),
         {
           name: 'state',

@@ -76,7 +76,12 @@ export function buildMatterColumns(directory: UnitDirectory, {today, lang, t}: P
       ...translatedCodes(['yes', 'no'], 'layout', t),
     }),
     hideIfHandedOver({
-      ...agencyColumn(directory, (row: ListedMatter) => row.agencyId, t),
+      ...agencyColumn(
+        directory,
+        (row: ListedMatter) => row.agencyId,
+        t,
+        (row) => row.closedOn ?? undefined,
+      ),
       label: t('matter.field.agencyId'),
       unrecordedLabel: t('desk.list.noAgency'),
     }),

@@ -50,6 +50,7 @@ function buildColumns(directory: UnitDirectory, {t}: ListRequest): ListColumn<Gi
       name: 'giverAgency',
       label: t('gift.field.agencyId'),
       unitOf: (gift: GiftTable) => gift.agencyId,
+      dayOf: (gift) => gift.receivedOn,
     }),
     {...named('reportedOn'), kind: 'day', value: (gift) => gift.reportedOn},
     {...named('decidedOn'), kind: 'day', value: (gift) => gift.decidedOn ?? notApplicable},

@@ -123,7 +123,12 @@ const buildColumns = (directory: UnitDirectory, {lang, t}: ListRequest): ListCol
     value: (row) => row.level,
     ...translatedCodes(agreementLevels, 'agreement.level', t),
   },
-  agencyColumn<ListedAgreement>(directory, (row) => row.unitId, t),
+  agencyColumn<ListedAgreement>(
+    directory,
+    (row) => row.unitId,
+    t,
+    (row) => fiscalYearEnd(row.fiscalYear),
+  ),
   fiscalYearColumn<ListedAgreement>((row) => row.fiscalYear, t),
 ]
 

@@ -105,7 +105,12 @@ function buildOfficeColumns(directory: UnitDirectory, request: ListRequest): Lis
       value: (row) => row.agreement.level,
       ...translatedCodes(agreementLevels, 'agreement.level', t),
     },
-    agencyColumn<Row>(directory, (row) => row.agreement.unitId, t),
+    agencyColumn<Row>(
+      directory,
+      (row) => row.agreement.unitId,
+      t,
+      (row) => fiscalYearEnd(row.agreement.fiscalYear),
+    ),
     fiscalYearColumn<Row>((row) => row.agreement.fiscalYear, t),
   ]
 }

@@ -6,9 +6,8 @@ import {addDays, type Day, fiscalYearOf, readThaiDate} from '#thai'
 import {buildTranslatedOptions, toFiscalYearOptions} from '#web'
 import {choiceFilter, idFilter, readFilters, yearFilter} from '#web/fields'
 import {agencyColumn, nameColumn, personnelCoverage} from '../list-columns.ts'
-import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
-import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import {listUnitSpans, type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {countLeaveCalendarDays} from './days.ts'
 import {leaveStatusBadge} from './leave.page.ts'
 import {getFiscalYearDateRange, leaveKinds, leavePath, leaveRecordsPath, leaveStates, leavesPath} from './leave.ts'
@@ -39,7 +38,7 @@ function readLeaveFilter(query: ListQuery, directory: UnitDirectory, today: Day)
     from: listEnds(away && today).at(-1),
     to: listEnds(away && addDays(today, daysAhead[away]))[0],
     beginsIn: year === undefined ? undefined : getFiscalYearDateRange(year),
-    takenInUnitIds: unit ? listUnitAndSubunitIds(directory, unit) : undefined,
+    takenIn: unit ? listUnitSpans(directory, unit) : undefined,
     name: query.q?.trim().slice(0, 100),
   }
 }
@@ -67,7 +66,12 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Row>[]
   return [
     {...nameColumn<Row>(t), width: 'wide'},
     coded('kind', leaveKinds),
-    agencyColumn<Row>(directory, (row) => row.takenInUnitId, t),
+    agencyColumn<Row>(
+      directory,
+      (row) => row.takenInUnitId,
+      t,
+      (row) => row.fromDay,
+    ),
     {...day('fromDay'), remarks: (row) => [row.startsAtNoon === 1 && t('leave.list.afternoon')]},
     {...day('toDay'), remarks: (row) => [row.endsAtNoon === 1 && t('leave.list.morning')]},
     {name: 'days', label: t('leave.days'), value: (row) => row.days ?? null, ...quantity, summed: true},

@@ -8,6 +8,7 @@ import {bangkokDay, buddhistEraYearOffset, buildNormalisedSearchText, type Day, 
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {matchesCurrentOfficialText} from '../official/search/index.ts'
 import {unitOnDaySql} from '../official/unit-on-day.store.ts'
+import type {UnitSpan} from '../unit/unit-directory.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {countLeaveDaysIfKnown, type LeaveDateRange, leaveSpansOverlap, withLeaveInterruptions} from './days.ts'
 import {listActiveLeave} from './leave.store.ts'
@@ -23,11 +24,16 @@ export type LeaveFilter = {
   to?: Day | undefined
   beginsIn?: LeaveDateRange | undefined
   /** The units in which the official served on the first day. `unitIds` are today's. */
-  takenInUnitIds?: string[] | undefined
+  takenIn?: UnitSpan[] | undefined
   name?: string | undefined
 }
 
 const takenInUnit = unitOnDaySql(sql.ref('officialLeave.fromDay'))
+
+const wasTakenIn = ({from, ids}: UnitSpan, next: UnitSpan | undefined) =>
+  sql<boolean>`(${sql.ref('officialLeave.fromDay')} >= ${from}
+    ${next ? sql`and ${sql.ref('officialLeave.fromDay')} < ${next.from}` : sql``}
+    and ${takenInUnit} in (${sql.join([...ids])}))`
 
 const spanColumns = ['officialLeave.id', 'officialId', 'fromDay', 'toDay', 'startsAtNoon', 'endsAtNoon'] as const
 
@@ -38,7 +44,7 @@ const spanColumns = ['officialLeave.id', 'officialId', 'fromDay', 'toDay', 'star
 const selectLeave = (
   db: Reader,
   ability: Ability,
-  {official, unitIds, kind, state, from, to, beginsIn, takenInUnitIds, name}: LeaveFilter,
+  {official, unitIds, kind, state, from, to, beginsIn, takenIn, name}: LeaveFilter,
 ) =>
   db
     .selectFrom('officialLeave')
@@ -56,7 +62,7 @@ const selectLeave = (
           ...(from ? [where('toDay', '>=', from)] : []),
           ...(to ? [where('fromDay', '<=', to)] : []),
           ...(beginsIn ? [where.between('fromDay', beginsIn.from, beginsIn.to)] : []),
-          ...(takenInUnitIds ? [where(takenInUnit, 'in', ['', ...takenInUnitIds])] : []),
+          ...(takenIn ? [where.or(takenIn.map((span, at) => wasTakenIn(span, takenIn[at + 1])))] : []),
           ...(name ? [matchesCurrentOfficialText(buildNormalisedSearchText(name))] : []),
         ]),
       ),

@@ -3,17 +3,17 @@
 import {canSome} from '#core'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
 import {createStartDateFinder} from '#services/settings'
-import {fullName} from '#thai'
+import {type Day, fullName} from '#thai'
 import {choiceFilter, readFilters} from '#web/fields'
 import {exportMovementsJob} from '../abilities.ts'
 import {agencyColumn, personnelCoverage, rankedLevelNames} from '../list-columns.ts'
 import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
-import {listUnitAndSubunitIds, resolveOfficialScope} from '../official/list/list.ts'
+import {resolveOfficialScope} from '../official/list/list.ts'
 import {civilServant, formatPositionLevel, officialPath, officialsPath, personnelTypes} from '../official/official.ts'
 import {personnelRecordsStartDateSource} from '../records-begin.store.ts'
 import {createFieldCheck} from '../roster/columns.ts'
 import {listReadableUnitOptions} from '../roster/roster.filter.ts'
-import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import {listUnitSpans, type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {loadMovements, loadOrderedReasons, type Movement} from './movement.store.ts'
 import {
   canListMovements,
@@ -52,7 +52,12 @@ const buildColumns = (
   },
   {name: 'servedOn', label: t('movement.field.servedOn'), kind: 'day', value: (row) => row.servedOn},
   {name: 'effectiveOn', label: t('movement.field.effectiveOn'), kind: 'day', value: (row) => row.day},
-  agencyColumn(directory, (row) => row.unitId, t),
+  agencyColumn(
+    directory,
+    (row) => row.unitId,
+    t,
+    (row) => row.servedOn,
+  ),
   {name: 'kind', label: t('roster.field.kind'), value: (row) => row.kind, order: personnelTypes},
   {
     name: 'positionTitle',
@@ -110,16 +115,18 @@ export const movementList = defineList<Movement>({
     const directory = await unitDirectory(deps.db)
     const {units} = resolveOfficialScope(ability, purpose === 'export' ? 'export' : 'read')
     const may = createFieldCheck(ability)
-    const listed = new Set(
-      (unit ? listUnitAndSubunitIds(directory, unit) : [...directory.keys()]).filter(
-        (id) => (units?.includes(id) ?? true) && may({id: '', unitToday: id}, 'enteredOn'),
-      ),
+    const readable = new Set(
+      [...directory.keys()].filter((id) => (units?.includes(id) ?? true) && may({id: '', unitToday: id}, 'enteredOn')),
     )
+    const spans = unit ? listUnitSpans(directory, unit) : null
+    const isListed = (id: string, day: Day) =>
+      readable.has(id) && (!spans || spans.findLast(({from}) => from <= day)?.ids.has(id))
     const {movements, undated} = await loadMovements(deps.db, today)
-    const lacking = undated.filter((id) => listed.has(id)).length
+    const lacking = undated.filter((id) => isListed(id, today)).length
     return {
       columns: buildColumns(request, directory, await loadOrderedReasons(deps.db, ability)),
-      readAll: () => movements.filter((row) => listed.has(row.unitId) && (moves || row.reason !== 'other-agency')),
+      readAll: () =>
+        movements.filter((row) => isListed(row.unitId, row.servedOn) && (moves || row.reason !== 'other-agency')),
       shown: ['name', 'positionTitle', 'level', 'direction', 'reason', 'servedOn', 'effectiveOn', 'agency', 'kind'],
       href: ({official: {id, unitId}}) => (may({id, unitToday: unitId}, 'id') ? officialPath(id) : null),
       search: {},

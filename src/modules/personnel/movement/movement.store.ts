@@ -13,7 +13,7 @@ import {addDays, type Day} from '#thai'
 import type {OfficialNameParts} from '../entry/name-history.ts'
 import {loadFormerNameLookup} from '../official/moment/moment.names.ts'
 import {leftServiceStatus, resolveOfficialStatus} from '../official/official-status.ts'
-import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import {officeIdOnDate, type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {
   type DatedStatus,
   listServiceChanges,
@@ -76,7 +76,8 @@ export type Movement = ServiceChange & {
 const listAgencyChanges = (postings: readonly Posting[], directory: UnitDirectory): ServiceChange[] =>
   postings.flatMap(({validFrom: day, unitId}, at): ServiceChange[] => {
     const from = directory.get(postings[at - 1]?.unitId ?? '')
-    if (!day || !from || from.closedOn === day || from.officeId === directory.get(unitId)?.officeId) return []
+    if (!day || !from || from.closedOn === day) return []
+    if (officeIdOnDate(directory, from.id, day) === officeIdOnDate(directory, unitId, day)) return []
     return (['left', 'joined'] as const).map((direction) => ({day, direction, reason: 'other-agency'}))
   })
 

@@ -3,7 +3,7 @@
 import {cached, type NewEvent, type Reader} from '#core'
 import {compareThaiText, type Day} from '#thai'
 import {allUnits, listChangedUnitStates, listUnitsOnDate} from './unit.store.ts'
-import {isSubunitWithinOffice, type Unit, unitKinds} from './unit.ts'
+import {collectUnitSubtree, isSubunitWithinOffice, type Unit, unitKinds} from './unit.ts'
 
 /**
  * A unit with its display label and its office. For a work group, `label` also names the parent office, and `officeId`
@@ -14,7 +14,8 @@ export type DirectoryUnit = Unit & {label: string; officeId: string}
 /** Units by id, in tree order: each comes before those that belong to it, and siblings are in Thai order. */
 export type UnitDirectory = ReadonlyMap<string, DirectoryUnit>
 
-const histories = new WeakMap<UnitDirectory, Awaited<ReturnType<typeof listChangedUnitStates>>>()
+/** The states of the units that have changed, by unit and earliest first. */
+const histories = new WeakMap<UnitDirectory, Map<string, Awaited<ReturnType<typeof listChangedUnitStates>>>>()
 
 /**
  * Loads all units (cached), with the former names that `unitLabelOnDate` needs. With `on`, each unit has the name and
@@ -22,8 +23,7 @@ const histories = new WeakMap<UnitDirectory, Awaited<ReturnType<typeof listChang
  * a report on a period also names those that closed during it.
  */
 export const unitDirectory = cached(async (db, on?: Day): Promise<UnitDirectory> => {
-  const history = await listChangedUnitStates(db)
-  const statesById = Map.groupBy(history, ({unitId}) => unitId)
+  const statesById = Map.groupBy(await listChangedUnitStates(db), ({unitId}) => unitId)
   function rewind(unit: Unit): Unit {
     const states = statesById.get(unit.id)
     if (!on || !states) return unit
@@ -37,19 +37,55 @@ export const unitDirectory = cached(async (db, on?: Day): Promise<UnitDirectory>
     }
   }
   const directory = buildUnitDirectory((await allUnits(db)).map(rewind))
-  histories.set(directory, history)
+  histories.set(directory, statesById)
   return directory
 })
+
+function findUnitState(directory: UnitDirectory, id: string, day: Day | null) {
+  const states = histories.get(directory)?.get(id)
+  return states?.findLast(({validFrom}) => (validFrom ?? '') <= (day ?? '')) ?? states?.[0] ?? directory.get(id)
+}
+
+/**
+ * Returns the office to which a unit belonged on a date. The directory must come from `unitDirectory`. A null `day`
+ * means the time before any recorded change, and an undefined one the day of the directory.
+ */
+export function officeIdOnDate(directory: UnitDirectory, unitId: string, day: Day | null | undefined): string | null {
+  if (day === undefined) return directory.get(unitId)?.officeId ?? null
+  // Backdated changes could make the units of one day belong to each other.
+  for (let id = unitId, steps = 0; steps < directory.size; steps++) {
+    const unit = findUnitState(directory, id, day)
+    if (!unit) break
+    if (!unit.parentId || !isSubunitWithinOffice(unit)) return id
+    id = unit.parentId
+  }
+  return directory.get(unitId)?.officeId ?? null
+}
+
+/** The units that belonged to a unit from a day on, until the next span begins. The first span begins with ''. */
+export type UnitSpan = {from: Day; ids: Set<string>}
+
+/** Lists a unit with all that belonged to it, for each time between two changes of that, earliest first. */
+export function listUnitSpans(directory: UnitDirectory, unitId: string): UnitSpan[] {
+  const moves = [...(histories.get(directory)?.values() ?? [])].flatMap((states) =>
+    states.filter(({parentId}, at) => at > 0 && parentId !== states[at - 1]?.parentId),
+  )
+  const spans = [...new Set(['', ...moves.map(({validFrom}) => validFrom ?? '')])].sort().map((from) => {
+    const units = [...directory.values()].map((unit) => ({
+      ...unit,
+      parentId: findUnitState(directory, unit.id, from)?.parentId ?? null,
+    }))
+    return {from, ids: collectUnitSubtree(units, unitId, 'belongs-to')}
+  })
+  return spans.filter(({ids}, at) => spans[at - 1]?.ids.symmetricDifference(ids).size !== 0)
+}
 
 /**
  * Returns a unit's label on a date. The directory must come from `unitDirectory`. A null `day` means the time before
  * any recorded change.
  */
 export function unitLabelOnDate(directory: UnitDirectory, unitId: string, day: Day | null): string | null {
-  function stateOf(id: string | null) {
-    const states = histories.get(directory)?.filter((state) => state.unitId === id) ?? []
-    return states.findLast(({validFrom}) => (validFrom ?? '') <= (day ?? '')) ?? states[0] ?? directory.get(id ?? '')
-  }
+  const stateOf = (id: string | null) => findUnitState(directory, id ?? '', day)
   const unit = stateOf(unitId)
   if (!unit) return null
   const office = isSubunitWithinOffice(unit) && stateOf(directory.get(unit.parentId ?? '')?.officeId ?? null)
@@ -61,10 +97,9 @@ export function unitLabelOnDate(directory: UnitDirectory, unitId: string, day: D
  * Returns null if no unit was ever merged. The directory must come from `unitDirectory`.
  */
 export function buildSuccessorLookup(directory: UnitDirectory) {
+  const states = [...(histories.get(directory)?.values() ?? [])].flat()
   const mergers = new Map(
-    histories
-      .get(directory)
-      ?.flatMap(({unitId, mergedIntoId}) => (mergedIntoId ? [[unitId, mergedIntoId] as const] : [])),
+    states.flatMap(({unitId, mergedIntoId}) => (mergedIntoId ? [[unitId, mergedIntoId] as const] : [])),
   )
   if (mergers.size === 0) return null
   // A unit is merged only into an open one and is never reopened, so the chain ends.

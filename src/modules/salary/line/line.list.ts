@@ -24,7 +24,12 @@ function buildColumns(
   })
   return [
     {...nameColumn<OrderedLine>(t), width: 'wide'},
-    agencyColumn<OrderedLine>(directory, (row) => row.unitId, t),
+    agencyColumn<OrderedLine>(
+      directory,
+      (row) => row.unitId,
+      t,
+      (row) => row.effectiveOn,
+    ),
     {name: 'effectiveOn', label: t('salaryRound.field.effectiveOn'), kind: 'day', value: (row) => row.effectiveOn},
     {
       name: 'round',

@@ -141,7 +141,12 @@ export async function buildEngagementColumns(db: Reader, year: number, t: Transl
   return [
     {name: 'title', label: t('engagement.one'), value: (row) => row.title, sortOnly: true},
     {
-      ...unitColumn(directory, t, {name: 'agency', label: t('engagement.fact.agency'), unitOf: agencyOf}),
+      ...unitColumn(directory, t, {
+        name: 'agency',
+        label: t('engagement.fact.agency'),
+        unitOf: agencyOf,
+        dayOf: (row) => fiscalYearEnd(row.fiscalYear),
+      }),
       text: (row) => formatAgenciesBriefly(nameOf(agencyOf(row)), agencyIdsOf(row).length - 1),
       under: 'title',
     },

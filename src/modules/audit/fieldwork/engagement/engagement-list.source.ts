@@ -60,13 +60,13 @@ export type EngagementListScope = Awaited<ReturnType<typeof resolveEngagementLis
 function buildAgencyDistinction(query: ListQuery, {groupings = []}: Pick<ListColumn<Row>, 'groupings'>) {
   const counted = query.countBy?.split(',') ?? []
   const dimensions = [
-    {name: 'agency', keyOf: (id: string): string | null => id},
+    {name: 'agency', keyOf: (id: string, _: Row): string | null => id},
     ...groupings.map(({name, keyOf}) => ({name: `agency:${name}`, keyOf})),
   ]
-  return (id: string) =>
+  return (id: string, row: Row) =>
     dimensions
       .map(({name, keyOf}) =>
-        counted.includes(name) || query[`is.${name}`] ? keyOf(id) : keyOf(id) === query[`not.${name}`],
+        counted.includes(name) || query[`is.${name}`] ? keyOf(id, row) : keyOf(id, row) === query[`not.${name}`],
       )
       .join()
 }
@@ -109,7 +109,7 @@ export async function buildEngagementListSource(request: ListRequest, {unit, uni
     const rounds = await loadRoundAgencyIds(db)
     const distinguish = buildAgencyDistinction(query, columns.find(({name}) => name === 'agency') ?? {})
     return rows.flatMap((row) => {
-      const distinct = [...Map.groupBy(rounds.get(row.id) ?? [], distinguish).values()]
+      const distinct = [...Map.groupBy(rounds.get(row.id) ?? [], (id) => distinguish(id, row)).values()]
       return distinct.length > 1 ? distinct.map(([id = row.agencyId]) => ({...row, countedAgencyId: id})) : row
     })
   }

@@ -53,7 +53,10 @@ async function buildColumns({deps, today, t}: ListRequest): Promise<ListColumn<T
       sortOnly: true,
       width: 'wide',
     },
-    {...unitColumn(await unitDirectory(deps.db), t, agency), under: 'title'},
+    {
+      ...unitColumn(await unitDirectory(deps.db), t, {...agency, dayOf: (tort) => tort.closedOn ?? undefined}),
+      under: 'title',
+    },
     {
       name: 'next',
       label: t('tort.list.next'),

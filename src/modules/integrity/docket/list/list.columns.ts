@@ -1,5 +1,5 @@
 // The columns of the lists of complaints and disciplinary cases. None of them describes a complainant.
-import {agencyColumn, type UnitDirectory} from '#modules/personnel'
+import {agencyColumn, officeIdOnDate, type UnitDirectory} from '#modules/personnel'
 import {type ListColumn, notApplicable, translatedCodes} from '#services/lists'
 import {daysBetween} from '#thai'
 import type {PageViewerContext} from '#web'
@@ -13,10 +13,15 @@ const severalAgencies = 'several'
 
 /** A docket is counted once, so one whose accused serve in different agencies is in a group of its own. */
 function buildAccusedAgencyColumn(directory: UnitDirectory, t: PageViewerContext['t']): Column {
-  const listOffices = ({agencyIds}: ListedDocket) => [
-    ...new Set(agencyIds?.split(',').map((id) => directory.get(id)?.officeId ?? null)),
+  const listOffices = ({agencyIds, receivedOn}: ListedDocket) => [
+    ...new Set(agencyIds?.split(',').map((id) => officeIdOnDate(directory, id, receivedOn))),
   ]
-  const column = agencyColumn(directory, (row: ListedDocket) => listOffices(row)[0] ?? null, t)
+  const column = agencyColumn(
+    directory,
+    (row: ListedDocket) => listOffices(row)[0] ?? null,
+    t,
+    (row) => row.receivedOn,
+  )
   return {
     ...column,
     label: t('dockets.list.agency'),

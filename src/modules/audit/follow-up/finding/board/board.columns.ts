@@ -77,7 +77,11 @@ export async function buildFindingColumns(
   // The order is that of the workbook, in which programs find the columns by their places.
   return [
     {
-      ...unitColumn(directory, t, {...named('agency'), unitOf: (row: ListedFinding) => row.agencyId}),
+      ...unitColumn(directory, t, {
+        ...named('agency'),
+        unitOf: (row: ListedFinding) => row.agencyId,
+        dayOf: (row) => row.closedOn ?? undefined,
+      }),
       remarks: (row) => [
         Boolean(outstandingOf(row)) && t('others.board.outstanding', {amount: outstandingOf(row) ?? 0}),
       ],
