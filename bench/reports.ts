@@ -51,7 +51,7 @@ for (const module of modulesWithLists)
     const {total, arrange} = (await client.getJson(`${path}?panel=count`)).json()
     const groups: Group[] = total === null || total > 500 ? arrange.panel.groups : arrange.panel.groups.slice(0, 1)
     const hrefs = [
-      ...(list.reports ?? []).map((report) => readyReportPath(list, report, deps.clock.today())),
+      ...(list.reports ?? []).map((report) => readyReportPath(list, report)),
       ...groups.flatMap(({href, links}) => href ?? links[0]?.href ?? []),
     ]
     const times: {href: string; ms: number}[] = []

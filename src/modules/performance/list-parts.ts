@@ -4,11 +4,11 @@ import {idPattern} from '#lib'
 import type {ListColumn, ListQuery, ListRequest} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
 import {withQuery} from '#web'
-import {readYearFilter} from '#web/fields'
+import {fiscalYearFilter, readFilters} from '#web/fields'
 
 /** Returns the fiscal year that a list shows: the current one unless the address names another, and null for `all`. */
 export const readListedYear = ({query, today}: ListRequest): number | null =>
-  query.year === 'all' ? null : (readYearFilter(query) ?? fiscalYearOf(today))
+  query.year === 'all' ? null : (readFilters(query, {year: fiscalYearFilter(today)}).year ?? fiscalYearOf(today))
 
 /** @param filters the list's own filters, which stay when the year changes */
 export const buildListedYearLinks = (

@@ -3,18 +3,21 @@ import type {Translate} from '#core'
 import {formatDay, type Lang, readThaiDate} from '#thai'
 import {withQuery} from '#web'
 import {type Range, toArrangementParameters} from './arrangement.ts'
-import {type ListFilter, withoutEmpty} from './list.ts'
+import {type ListFilter, type ListRequest, withoutEmpty} from './list.ts'
 import {formatGroupHeading, formatSum} from './list-column.ts'
 import type {ListView} from './list-view.ts'
-import {isOpenPeriod} from './periods.ts'
+import {isOpenPeriod, resolvePeriodEnd} from './periods.ts'
 
 /** Loads the list's own filters, unless none can be in use and `isNeeded` is false. */
 export const loadOwnFilters = async <Row>({source, ownParameters}: ListView<Row>, isNeeded: boolean) =>
   isNeeded || ownParameters.some(([name]) => name !== 'q') ? withoutEmpty(await source.filters?.()) : []
 
-function formatFilterValue({kind, options}: ListFilter, value: string, lang: Lang): string {
-  const read = kind === 'date' ? readThaiDate(value.slice(0, 100)) : null
-  return read?.ok ? formatDay(read.day, lang, 'short') : (options?.find((it) => it.value === value)?.label ?? value)
+function formatFilterValue({kind, options}: ListFilter, value: string, {today, lang, t}: ListRequest): string {
+  const periodEnd = resolvePeriodEnd(value, today)
+  const read = kind === 'date' ? readThaiDate(periodEnd ?? value.slice(0, 100)) : null
+  if (!read?.ok) return options?.find((it) => it.value === value)?.label ?? value
+  const day = formatDay(read.day, lang, 'short')
+  return periodEnd ? t('list.periodEnd', {period: t(`list.period.${value}`), day}) : day
 }
 
 function describeRange<Row>({column, from, to, period}: Range<Row>, t: Translate, lang: Lang): string {
@@ -44,7 +47,7 @@ export function listActiveFilters<Row>(view: ListView<Row>, filters: readonly Li
       // 'All years' beside one selected year would contradict it.
       const isNarrowed = value === 'all' && selections.some((it) => it.dimension.name === filter.name && !it.isExcluded)
       return value && !isNarrowed
-        ? {label: `${t(filter.label)} · ${formatFilterValue(filter, value, lang)}`, href: without(filter.name)}
+        ? {label: `${t(filter.label)} · ${formatFilterValue(filter, value, view.request)}`, href: without(filter.name)}
         : []
     }),
     ...selections.map((selection) => {

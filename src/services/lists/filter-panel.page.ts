@@ -16,7 +16,7 @@ import {
   sortDistinctColumnValues,
 } from './list-column.ts'
 import {type ListView, pickColumns} from './list-view.ts'
-import {periodNames} from './periods.ts'
+import {periodNames, resolvePeriodEnd} from './periods.ts'
 
 const columnOptions = <Row>(columns: readonly ListColumn<Row>[]): Option[] =>
   columns.map(({name, label}) => ({value: name, label}))
@@ -129,16 +129,12 @@ function listColumnChoices<Row>({source, arrangement}: ListView<Row>) {
 }
 
 /** Returns the values of the form, with the dates of the list's own filters as people type them. */
-const formatOwnDates = <Row>({query, request}: ListView<Row>, filters: readonly ListFilter[]) => ({
-  ...query,
-  ...Object.fromEntries(
-    filters.flatMap(({name, kind}) =>
-      kind === 'date' && isDay(query[name] ?? '')
-        ? [[name, formatDay(query[name] ?? '', request.lang, 'numeric')]]
-        : [],
-    ),
-  ),
-})
+function formatOwnDates<Row>({query, request: {today, lang}}: ListView<Row>, filters: readonly ListFilter[]) {
+  const format = (text = '') =>
+    isDay(text) ? formatDay(text, lang, 'numeric') : (resolvePeriodEnd(text, today, lang) ?? text)
+  const dates = filters.filter(({kind}) => kind === 'date').map(({name}) => [name, format(query[name])])
+  return {...query, ...Object.fromEntries(dates)}
+}
 
 export const hasFilterPanel = <Row>({source}: ListView<Row>): boolean =>
   Boolean(source.filters || (source.readAll && source.columns.some(({kind, sortOnly}) => kind || !sortOnly)))

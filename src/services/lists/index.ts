@@ -30,6 +30,7 @@ export {
 export {buildListExportEvent, buildUncountedListExportEvent} from './list-export.store.ts'
 export {buildListRequest, openListView, readPages} from './list-view.ts'
 export {pageByOffset} from './offset-pages.ts'
+export {resolvePeriodEnd} from './periods.ts'
 export {readyReportPath, reportsPath, savedViewPath, savedViews, saveViewPath} from './saved-view.ts'
 export {readListSelection} from './selection-totals.ts'
 export {exportSheetFile, sendSpreadsheetExport} from './send-sheet.ts'

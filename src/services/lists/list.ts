@@ -1,7 +1,6 @@
 // The declaration of a list of records. Its page, filters, tables, charts, print, workbook and reports follow from it.
 import type {Ability, Actor, Caller, Deps, NewEvent, Reader, Role} from '#core'
 import type {Problem} from '#lib'
-import type {Day} from '#thai'
 import type {Crumb, Ctx, confirmButton, Option, PageViewerContextWithActor} from '#web'
 import type {ListColumn} from './list-column.ts'
 
@@ -56,7 +55,7 @@ export type ListFilter = {
   /** Its parameter. If a column has this name, the column gets no filter of its own. */
   name: string
   label: string
-  /** A choice among `options` if omitted. */
+  /** A choice among `options` if omitted. A date that the list reads with `resolvePeriodEnd` can be a period's name. */
   kind?: 'date' | 'text'
   options?: readonly Option[]
   /** What the list shows without this filter, if that is not everything. Give it an option `all`, which lifts that limit. */
@@ -143,7 +142,8 @@ export const reportAreas = [
 export type Report = {
   /** The message key of the question. It also identifies the report. */
   title: string
-  query: ListQuery | ((today: Day) => ListQuery)
+  /** Holds no fixed year or day, because a saved copy would keep it. */
+  query: ListQuery
   /** Further words that people search for, in both languages. */
   keywords?: string
   /** Set this if the report uses a column that not all readers of the list have. */

@@ -8,6 +8,8 @@ import {
   fiscalYearEnd,
   fiscalYearOf,
   fiscalYearStart,
+  formatDay,
+  type Lang,
   yearOf,
 } from '#thai'
 
@@ -46,9 +48,11 @@ const periods = {
   lastYear: calendarYear(-1),
   last12Months: (today: Day) => months(`${today.slice(0, 7)}-01`, -11, 12),
   last3FiscalYears: fiscalYears(-2, 0),
+  last5Years: (today: Day) => months(`${yearOf(today) - 4}-01-01`, 0, 60),
   next5FiscalYears: fiscalYears(0, 4),
   next30Days: (today: Day) => ({from: today, to: addDays(today, 30)}),
   next90Days: (today: Day) => ({from: today, to: addDays(today, 90)}),
+  pastOrNext90Days: (today: Day) => ({from: beginningOfTime, to: addDays(today, 90)}),
   past: (today: Day) => ({from: beginningOfTime, to: addDays(today, -1)}),
   future: (today: Day) => ({from: today, to: endOfTime}),
 } satisfies Record<string, (today: Day) => DayRange>
@@ -58,6 +62,10 @@ export const periodNames = Object.keys(periods) as Period[]
 
 export const isPeriod = (name: string): name is Period => Object.hasOwn(periods, name)
 
-export const isOpenPeriod = (period: Period): boolean => period === 'past' || period === 'future'
+export const isOpenPeriod = (period: Period): boolean => ['past', 'pastOrNext90Days', 'future'].includes(period)
 
 export const resolvePeriod = (period: Period, today: Day): DayRange => periods[period](today)
+
+/** If a list's own date filter holds the name of a period, returns its last day as it would be typed. */
+export const resolvePeriodEnd = (text: string | undefined, today: Day, lang: Lang = 'th'): string | undefined =>
+  text && isPeriod(text) && !isOpenPeriod(text) ? formatDay(resolvePeriod(text, today).to, lang, 'numeric') : undefined

@@ -1,7 +1,6 @@
 // A report is a stored view of a list. Mukda brings ready ones, and people save their own and share them with a role.
 import {entity, type Role} from '#core'
 import {idPattern} from '#lib'
-import type {Day} from '#thai'
 import {withQuery} from '#web'
 import type {List, ListQuery, Report} from './list.ts'
 import type {ListView} from './list-view.ts'
@@ -46,10 +45,8 @@ export const savedViews = entity('savedList', {
   },
 })
 
-const resolveQuery = ({query}: Report, today: Day): ListQuery => (typeof query === 'function' ? query(today) : query)
-
-export const readyReportPath = (list: List, report: Report, today: Day): string =>
-  withQuery(list.path, {...resolveQuery(report, today), report: report.title})
+export const readyReportPath = (list: List, report: Report): string =>
+  withQuery(list.path, {...report.query, report: report.title})
 
 export const savedViewPath = ({id, path, query}: {id: string; path: string; query: string}): string =>
   withQuery(query ? `${path}?${query}` : path, {report: id})
@@ -61,7 +58,7 @@ export async function findReportTitle<Row>({list, request}: ListView<Row>): Prom
   const isUnchanged = (stored: ListQuery | string) =>
     String(sortParameters(new URLSearchParams(stored))) === String(sortParameters(new URLSearchParams(parameters)))
   const ready = list.reports?.find(({title}) => title === id)
-  if (ready) return isUnchanged(resolveQuery(ready, request.today)) ? request.t(ready.title) : null
+  if (ready) return isUnchanged(ready.query) ? request.t(ready.title) : null
   const saved = idPattern.test(id) ? await savedViews.one(request.deps.db, request.ability, id) : null
   return saved?.path === list.path && isUnchanged(saved.query) ? saved.name : null
 }

@@ -54,7 +54,7 @@ async function loadReportsPage(ctx: Ctx, deps: Deps) {
           href: list.path,
           reports: listAllowedReports(list, caller).map((report) => ({
             label: t(report.title),
-            href: readyReportPath(list, report, deps.clock.today()),
+            href: readyReportPath(list, report),
           })),
         }))
       const groups = own.filter(({reports}) => reports.length > 0)

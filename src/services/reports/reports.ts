@@ -14,13 +14,13 @@ export async function loadReportedLists(deps: Deps, caller: Pick<Caller, 'abilit
 export const listAllowedReports = (list: List, {ability, actor}: Pick<Caller, 'ability' | 'actor'>) =>
   (list.reports ?? []).filter((report) => report.allows?.(ability, actor) ?? true)
 
-/** Leads to a ready report by its name, so that an address that is kept still has today's parameters. */
+/** Leads to a ready report by its name, so that an address that is kept follows changes of its parameters. */
 export const namedReportPath = (title: string): string => `${reportsPath}/ready/${title}`
 
 export async function findReadyReportPath(deps: Deps, caller: Caller, title: string): Promise<string | undefined> {
   for (const list of await loadReportedLists(deps, caller)) {
     const report = listAllowedReports(list, caller).find((each) => each.title === title)
-    if (report) return readyReportPath(list, report, deps.clock.today())
+    if (report) return readyReportPath(list, report)
   }
   return undefined
 }

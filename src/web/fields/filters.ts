@@ -1,7 +1,8 @@
 // Reads the filters of a list, an export or a printout from its address. A value that cannot be read is refused, because
 // a dropped filter would select more records than the reader asked for.
+import type {Translate} from '#core'
 import {idPattern, invalid, type Problem} from '#lib'
-import {arabicDigits} from '#thai'
+import {arabicDigits, type Day, fiscalYearOf} from '#thai'
 
 /** Returns the value of a filter, or undefined if the text is not valid. */
 type FilterReader<Value> = (text: string) => Value | undefined
@@ -22,6 +23,22 @@ export function yearFilter(text: string): number | undefined {
   const digits = arabicDigits(text)
   return /^2[4-7]\d\d$/.test(digits) ? Number(digits) : undefined
 }
+
+const relativeYears = [
+  {value: 'this', offset: 0, label: 'list.period.thisFiscalYear'},
+  {value: 'last', offset: -1, label: 'list.period.lastFiscalYear'},
+]
+
+/** Reads a fiscal year, or `this` or `last`, with which a saved report moves on with the calendar. */
+export const fiscalYearFilter =
+  (today: Day): FilterReader<number> =>
+  (text) => {
+    const relative = relativeYears.find(({value}) => value === text)
+    return relative ? fiscalYearOf(today) + relative.offset : yearFilter(text)
+  }
+
+export const listRelativeYearOptions = (today: Day, t: Translate) =>
+  relativeYears.map(({value, offset, label}) => ({value, label: `${t(label)} (${fiscalYearOf(today) + offset})`}))
 
 export const buildFilterProblem = (field: string): Problem => ({field, message: {key: 'list.invalidFilter'}})
 

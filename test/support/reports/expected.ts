@@ -100,7 +100,7 @@ export async function readReadyReports(
   for (const {list, report} of reports) {
     const {account, calculate} = expected[report.title] as ExpectedReports[string]
     const {client, username} = await signIn(account)
-    const href = readyReportPath(list, report, today)
+    const href = readyReportPath(list, report)
     assert.equal((await client.get(href)).status, 200, href)
     const actor = await loadActorByUsername(deps, username)
     const reader = {ability: await deps.abilityOf(actor), accountId: actor.accountId ?? ''}

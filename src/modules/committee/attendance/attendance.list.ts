@@ -3,9 +3,9 @@
 import {canSome, type Translate} from '#core'
 import {defineList, type ListColumn, type ListQuery, translatedCodes} from '#services/lists'
 import {createStartDateFinder} from '#services/settings'
-import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
+import {fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {toFiscalYearOptions} from '#web'
-import {idFilter, readFilters, yearFilter} from '#web/fields'
+import {fiscalYearFilter, idFilter, listRelativeYearOptions, readFilters} from '#web/fields'
 import {capacities} from '../committee/member.ts'
 import {committeeColumn, loadCommitteeFilter, meetingNumberColumn, pageByDate} from '../meeting/list-parts.ts'
 import {buildMeetingTabs} from '../meeting/meeting.list.ts'
@@ -58,7 +58,7 @@ const buildColumns = (names: ReadonlyMap<string, string>, t: Translate): ListCol
 /** The usual number of rows of a meeting, by which the size of a page is turned into a number of meetings. */
 const usualMembers = 10
 
-const inThisFiscalYear = (query: ListQuery) => (today: Day) => ({year: String(fiscalYearOf(today)), ...query})
+const inThisFiscalYear = (query: ListQuery) => ({year: 'this', ...query})
 const keywords = 'ขาดประชุม ลาประชุม เข้าประชุม ผู้แทน absent absence'
 
 export const attendanceList = defineList<AttendanceRow>({
@@ -84,8 +84,8 @@ export const attendanceList = defineList<AttendanceRow>({
     },
   ],
   open(request) {
-    const {deps, ability, query, t} = request
-    const {committee, year} = readFilters(query, {committee: idFilter, year: yearFilter})
+    const {deps, ability, query, today, t} = request
+    const {committee, year} = readFilters(query, {committee: idFilter, year: fiscalYearFilter(today)})
     const filter = {
       state: 'ended' as const,
       ...(committee && {committeeId: committee}),
@@ -118,10 +118,14 @@ export const attendanceList = defineList<AttendanceRow>({
       async filters() {
         // A meeting's number has its calendar year, and from October on the meeting is in the next fiscal year.
         const years = (await listYearsWithMeetings(deps.db, ability)).flatMap((each) => [each + 1, each])
-        const begun = [...new Set(years)].filter((each) => each <= fiscalYearOf(request.today))
+        const begun = [...new Set(years)].filter((each) => each <= fiscalYearOf(today))
         return [
           await loadCommitteeFilter(request),
-          {name: 'year', label: 'list.fiscalYear', options: toFiscalYearOptions(begun, t)},
+          {
+            name: 'year',
+            label: 'list.fiscalYear',
+            options: [...listRelativeYearOptions(today, t), ...toFiscalYearOptions(begun, t)],
+          },
         ]
       },
       notes: [t('memberAttendance.note')],

@@ -2,7 +2,7 @@
 import {canSome} from '#core'
 import {calculateMatrixRiskLevel, matrixRiskThresholds} from '#modules/audit'
 import {defineList, fiscalYearColumn, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
-import {fiscalYearOf} from '#thai'
+import {fiscalYearFilter, listRelativeYearOptions, readFilters} from '#web/fields'
 import {improvementProgressStatuses, plannedRisksPath, riskPlanPath, riskPlanSubject} from '../control.ts'
 import {controlHomeCrumb} from '../forms.ts'
 import {listVisiblePlannedRisks} from './plan.store.ts'
@@ -26,11 +26,12 @@ export const plannedRiskList = defineList<Row>({
   reports: [
     {
       title: 'control.reports.risksByLevel',
-      query: (today) => ({'is.fiscalYear': String(fiscalYearOf(today)), countBy: 'level,progress'}),
+      query: {year: 'this', countBy: 'level,progress'},
       keywords: 'ความเสี่ยงสูง มาตรการ ความคืบหน้า high measures',
     },
   ],
-  open({deps: {db}, ability, t}) {
+  open({deps: {db}, ability, query, today, t}) {
+    const {year} = readFilters(query, {year: fiscalYearFilter(today)})
     const named = (name: string) => ({name, label: t(`control.field.${name}`)})
     const level = (name: string, read: (row: Row) => ReturnType<typeof levelOf>): Column => ({
       ...named(name),
@@ -59,7 +60,9 @@ export const plannedRiskList = defineList<Row>({
         level('levelAfter', (row) => levelOf(row.likelihoodAfter, row.impactAfter)),
         {...named('approvedOn'), kind: 'day', value: (row) => row.approvedOn ?? notApplicable},
       ],
-      readAll: () => listVisiblePlannedRisks(db, ability),
+      readAll: async () =>
+        (await listVisiblePlannedRisks(db, ability)).filter(({fiscalYear}) => !year || fiscalYear === year),
+      filters: () => [{name: 'year', label: 'list.relativeYear', options: listRelativeYearOptions(today, t)}],
       shown: ['risk', 'kind', 'fiscalYear', 'level', 'owner', 'dueOn', 'progress'],
       href: ({planId}) => riskPlanPath(planId),
       uncounted: {column: 'approvedOn', label: t('control.unapprovedRisks'), test: (row) => row.approvedOn === null},

@@ -20,10 +20,7 @@ export const awardedDecorationList = defineList<FileEntry>({
     {title: 'decoration.reports.byClass', query: {countBy: 'decoration'}, keywords},
     {
       title: 'decoration.reports.byYear',
-      query: (today) => ({
-        'from.grantedOn': `${Number(today.slice(0, 4)) - 4}-01-01`,
-        countBy: 'decoration,grantedOn:year',
-      }),
+      query: {'in.grantedOn': 'last5Years', countBy: 'decoration,grantedOn:year'},
       keywords,
     },
   ],

@@ -8,17 +8,14 @@ import {
   notApplicable,
   translatedCodes,
 } from '#services/lists'
-import {addDays, daysBetween, fiscalYearOf} from '#thai'
-import {choiceFilter, readFilters} from '#web/fields'
+import {daysBetween} from '#thai'
+import {choiceFilter, fiscalYearFilter, listRelativeYearOptions, readFilters} from '#web/fields'
 import {dutiesPath, dutyItemPath, dutyItemSubject, dutyKinds, dutySubject} from '../duty.ts'
 import {dutyItemsPath, dutyTabs, lateDutyItemsPath} from '../tabs.ts'
 import {type DutyItemSummary, listOpenDutyItems, listVisibleDutyItems} from './summary.store.ts'
 import {dutyItemTones, isDutyItemOverdue, isDutyItemUnowned} from './summary.ts'
 
 const states = ['late', 'open', 'done', 'waived'] as const
-
-/** The report of what is due soon looks this many days ahead, as its title says. */
-const dueSoonDays = 90
 
 function buildColumns({today, t}: ListRequest): ListColumn<DutyItemSummary>[] {
   const named = (name: string) => ({name, label: t(`dutyItem.field.${name}`)})
@@ -83,24 +80,27 @@ export const dutyItemList = defineList<DutyItemSummary>({
   reports: [
     {
       title: 'dutyItem.reports.dueSoon',
-      query: (today) => ({show: 'open', 'to.dueOn': addDays(today, dueSoonDays), sort: 'dueOn'}),
+      query: {show: 'open', 'in.dueOn': 'pastOrNext90Days', sort: 'dueOn'},
       keywords: 'ล่าช้า ใกล้ครบกำหนด งานค้าง ITA OIT PMQA late deadline',
     },
     {
       title: 'dutyItem.reports.byState',
-      query: (today) => ({'is.fiscalYear': String(fiscalYearOf(today)), countBy: 'kind,state'}),
+      query: {year: 'this', countBy: 'kind,state'},
       keywords: 'ความคืบหน้า ความก้าวหน้า ITA OIT PMQA progress',
     },
   ],
   open(request) {
-    const {deps, ability, query, t} = request
-    const {show} = readFilters(query, {show: choiceFilter(['open'])})
+    const {deps, ability, query, today, t} = request
+    const {show, year} = readFilters(query, {show: choiceFilter(['open']), year: fiscalYearFilter(today)})
     return {
       ...buildCommonParts(request, dutyItemsPath, {lead: 'duty.lead.allItems', none: 'duty.noneItems'}),
       readAll: async () =>
-        (await listVisibleDutyItems(deps.db, ability)).filter(({state}) => !show || state === 'open'),
+        (await listVisibleDutyItems(deps.db, ability)).filter(
+          ({state, fiscalYear}) => (!show || state === 'open') && (!year || fiscalYear === year),
+        ),
       filters: () => [
         {name: 'show', label: 'dutyItem.show.label', options: [{value: 'open', label: t('dutyItem.show.open')}]},
+        {name: 'year', label: 'list.relativeYear', options: listRelativeYearOptions(today, t)},
       ],
       search: {},
     }

@@ -183,7 +183,7 @@ export const agreementList = defineList<ListedAgreement>({
     {title: 'agreement.reports.scores', query: scoresByAgency, keywords},
     {
       title: 'agreement.reports.lastYearScores',
-      query: (today) => ({year: String(fiscalYearOf(today) - 1), ...scoresByAgency}),
+      query: {year: 'last', ...scoresByAgency},
       keywords,
     },
   ],

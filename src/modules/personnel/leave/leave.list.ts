@@ -4,7 +4,7 @@ import {type Ability, can, canSome, type Reader, type Translate} from '#core'
 import {defineList, type ListColumn, type ListQuery, notApplicable, translatedCodes} from '#services/lists'
 import {addDays, type Day, fiscalYearOf, readThaiDate} from '#thai'
 import {buildTranslatedOptions, toFiscalYearOptions} from '#web'
-import {choiceFilter, idFilter, readFilters, yearFilter} from '#web/fields'
+import {choiceFilter, fiscalYearFilter, idFilter, listRelativeYearOptions, readFilters} from '#web/fields'
 import {agencyColumn, nameColumn, personnelCoverage} from '../list-columns.ts'
 import {personnelTypes} from '../official/official.ts'
 import {listUnitSpans, type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
@@ -28,7 +28,7 @@ function readDayFilter(text: string): Day | undefined {
 
 function readLeaveFilter(query: ListQuery, directory: UnitDirectory, today: Day): LeaveFilter {
   const {year, away, on, unit} = readFilters(query, {
-    year: yearFilter,
+    year: fiscalYearFilter(today),
     away: choiceFilter(awayChoices),
     on: readDayFilter,
     unit: idFilter,
@@ -102,7 +102,7 @@ export const leaveList = defineList<Row>({
   reports: [
     {
       title: 'leave.reports.byKindAndMonth',
-      query: (today) => ({year: String(fiscalYearOf(today)), countBy: 'fromDay:month,kind', measure: 'sum:days'}),
+      query: {year: 'this', countBy: 'fromDay:month,kind', measure: 'sum:days'},
       keywords: 'สถิติการลา ลาป่วย ลากิจ ลาพักผ่อน รายเดือน sick vacation monthly',
     },
     {
@@ -138,7 +138,7 @@ export const leaveList = defineList<Row>({
         {
           name: 'year',
           label: 'leave.list.year',
-          options: toFiscalYearOptions(years, t),
+          options: [...listRelativeYearOptions(today, t), ...toFiscalYearOptions(years, t)],
         },
         {name: 'unit', label: 'leave.field.unit', options: listOffices(directory, ability)},
       ],

@@ -5,7 +5,7 @@ import {pluckIds} from '#lib'
 import {defineList, hiddenValue, type ListColumn, notApplicable, type Report} from '#services/lists'
 import {type Day, fiscalYearOf} from '#thai'
 import {withQuery} from '#web'
-import {readYearFilter} from '#web/fields'
+import {fiscalYearFilter, readFilters} from '#web/fields'
 import {personnelCoverage} from '../list-columns.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {loadLeaveLaw} from './law.ts'
@@ -133,11 +133,7 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Row>[]
 
 const byAgency = (title: string, column: keyof Figures, isLastYear: boolean, keywords: string): Report => ({
   title,
-  query: (today) => ({
-    ...(isLastYear && {year: String(fiscalYearOf(today) - 1)}),
-    countBy: 'agency',
-    measure: `sum:${column}`,
-  }),
+  query: {...(isLastYear && {year: 'last'}), countBy: 'agency', measure: `sum:${column}`},
   keywords,
 })
 
@@ -160,7 +156,7 @@ export const leaveYearList = defineList<Row>({
   ],
   async open(request) {
     const {deps, ability, query, today, t} = request
-    const year = readYearFilter(query) ?? fiscalYearOf(today)
+    const year = readFilters(query, {year: fiscalYearFilter(today)}).year ?? fiscalYearOf(today)
     const {q, unit} = parseLeavePeopleFilter(query)
     const period = getFiscalYearDateRange(year)
     const directory = await unitDirectory(deps.db, period.to)

@@ -1,7 +1,7 @@
 // The staff list's own filters, which are those that no column can express or that an index applies.
 import type {Ability, Translate} from '#core'
 import {invalid, type Problem} from '#lib'
-import {type ListFilter, type ListQuery, listFilteredColumnNames} from '#services/lists'
+import {type ListFilter, type ListQuery, listFilteredColumnNames, resolvePeriodEnd} from '#services/lists'
 import {type Day, readThaiDate} from '#thai'
 import {toUntranslatedOptions} from '#web'
 import {buildFilterProblem, choiceFilters, readFilters} from '#web/fields'
@@ -45,7 +45,7 @@ const choiceReaders = choiceFilters({
  */
 export function readRosterFilter(query: ListQuery, ability: Ability, today: Day) {
   readFilters(query, choiceReaders)
-  const dates = parseAsOfDateParams(query, today)
+  const dates = parseAsOfDateParams({...query, asOf: resolvePeriodEnd(query.asOf, today) ?? query.asOf}, today)
   const filter: RosterFilter = {indexed: parseOfficialListFilter(query), moment: dates.moment}
   const problems: Problem[] = listAsOfDateProblems(dates)
   for (const name of fileFilterNames) {

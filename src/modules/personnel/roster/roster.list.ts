@@ -174,7 +174,7 @@ export const staffList = defineList<StaffRow>({
     report('roster.reports.headcount', {countBy: 'agency,kind'}, 'กำลังคน อัตรากำลัง ข้าราชการกี่คน headcount'),
     report(
       'roster.reports.headcountAtYearEnd',
-      (today) => ({asOf: fiscalYearEnd(fiscalYearOf(today) - 1), countBy: 'agency,kind'}),
+      {asOf: 'lastFiscalYear', countBy: 'agency,kind'},
       'กำลังคน ณ วันที่ ย้อนหลัง headcount on a date',
     ),
     report('roster.reports.byLevel', {countBy: 'level'}, 'ชำนาญการ grade'),
