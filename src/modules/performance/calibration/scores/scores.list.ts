@@ -191,7 +191,9 @@ export const appraisalScoreList = defineList<Row>({
       }),
       notes: name && query.countBy ? [t('calibration.scores.note', {round: name})] : [],
       page: () => buildPageParts(round, request),
-      exportEventOf: buildRoundExportEvent(round, {list: 'scores', ...(grade !== null && {grade})}),
+      ...(purpose === 'export' && {
+        exportEventOf: await buildRoundExportEvent(db, round, {list: 'scores', ...(grade !== null && {grade})}),
+      }),
     }
   },
 })

@@ -25,7 +25,7 @@ export const scoreDistributionSheet: SpreadsheetExportLoader = async (deps, call
   const groups = round ? buildScoreGroups({round, counts, directory, names}, params.by, {t}) : []
   return {
     name: [t('calibration.spread.title'), round && formatAppraisalRoundName(round, {t})].filter(Boolean).join(' '),
-    eventOf: buildRoundExportEvent(round, {list: 'spread', by: params.by}),
+    eventOf: await buildRoundExportEvent(db, round, {list: 'spread', by: params.by}),
     sheet: t('calibration.spread.tab'),
     headings: [
       t(`calibration.spread.who.${params.by}`),

@@ -179,7 +179,9 @@ export const pendingAppraisalList = defineList<Row>({
         })),
         empty: selection.round ? {why: t('calibration.waiting.none')} : buildNoRoundState(t),
       }),
-      exportEventOf: buildRoundExportEvent(round, {list: 'waiting', ...(step && {step})}),
+      ...(purpose === 'export' && {
+        exportEventOf: await buildRoundExportEvent(db, round, {list: 'waiting', ...(step && {step})}),
+      }),
     }
   },
 })
