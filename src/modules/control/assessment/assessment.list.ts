@@ -2,7 +2,8 @@
 import {canSome} from '#core'
 import {unitColumn, unitDirectory} from '#modules/personnel'
 import {defineList, fiscalYearColumn, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
-import {daysBetween, fiscalYearEnd, fiscalYearOf} from '#thai'
+import {daysBetween, fiscalYearEnd} from '#thai'
+import {fiscalYearFilter, listRelativeYearOptions, readFilters} from '#web/fields'
 import {assessmentPath, assessmentSubject, assessmentsPath, reportSubject} from '../control.ts'
 import {controlHomeCrumb} from '../forms.ts'
 import {controlStateBadge} from '../page.ts'
@@ -29,7 +30,7 @@ export const controlAssessmentList = defineList<Row>({
     {
       title: 'control.reports.unsubmitted',
       // An assessment covers a whole year, so nobody owes that of the current year yet.
-      query: (today) => ({'is.fiscalYear': String(fiscalYearOf(today) - 1), sort: 'state'}),
+      query: {year: 'last', sort: 'state'},
       keywords: 'ปค.4 ปค.5 ค้างส่ง ล่าช้า late missing',
     },
     {
@@ -38,7 +39,8 @@ export const controlAssessmentList = defineList<Row>({
       keywords: 'ปค.5 จุดอ่อน weaknesses',
     },
   ],
-  async open({deps: {db}, ability, today, t}) {
+  async open({deps: {db}, ability, query, today, t}) {
+    const {year} = readFilters(query, {year: fiscalYearFilter(today)})
     const count = (name: 'risks' | 'improvements'): ListColumn<Row> => ({
       name,
       label: t(`control.column.${name}`),
@@ -82,7 +84,9 @@ export const controlAssessmentList = defineList<Row>({
           bands: [8, 31, 91],
         },
       ],
-      readAll: () => listVisibleControlAssessments(db, ability),
+      readAll: async () =>
+        (await listVisibleControlAssessments(db, ability)).filter(({fiscalYear}) => !year || fiscalYear === year),
+      filters: () => [{name: 'year', label: 'list.relativeYear', options: listRelativeYearOptions(today, t)}],
       shown: ['agency', 'fiscalYear', 'state', 'dueOn', 'submittedOn', 'risks', 'improvements'],
       href: ({id}) => assessmentPath(id),
       page: () => ({above: [controlHomeCrumb(t)], empty: {why: t('control.none.report')}}),

@@ -204,7 +204,7 @@ export const staffList = defineList<StaffRow>({
     report('roster.reports.trainedThisYear', trainedByAgency, trainingKeywords, 'trainedInYear'),
     report(
       'roster.reports.trainedLastYear',
-      (today) => ({asOf: fiscalYearEnd(fiscalYearOf(today) - 1), ...trainedByAgency}),
+      {asOf: 'lastFiscalYear', ...trainedByAgency},
       trainingKeywords,
       'trainedInYear',
     ),
