@@ -46,9 +46,9 @@ test('work that has not begun lacks no person-days', async (t) => {
 })
 
 test('the report of unsubmitted assessments leaves out the year that is still running', async (t) => {
-  const {deps, read} = await signIn(t)
+  const {read} = await signIn(t)
   const [report] = controlAssessmentList.reports?.filter(({title}) => title.endsWith('unsubmitted')) ?? []
-  const {items} = await read(readyReportPath(controlAssessmentList, report ?? t.fail(), deps.clock.today()))
+  const {items} = await read(readyReportPath(controlAssessmentList, report ?? t.fail()))
   t.deepEqual([...new Set(items.map(({fiscalYear}: {fiscalYear: string}) => fiscalYear))], ['ปีงบประมาณ 2569'])
 })
 

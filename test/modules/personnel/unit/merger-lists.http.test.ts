@@ -37,7 +37,11 @@ test('a merger leaves the training, decorations, movements and leave of earlier 
   const before = await Array.fromAsync(addresses, readCounts)
   for (const [index, address] of addresses.entries()) t.truthy(before[index]?.[0], address)
 
-  const merger = {intoId: treasury!.id, since: formatDay(deps.clock.today(), 'th', 'numeric'), version: health!.version}
+  const merger = {
+    intoId: treasury!.id,
+    since: formatDay(deps.clock.today(), 'th', 'numeric'),
+    version: String(health!.version),
+  }
   t.is((await hr.post(`/personnel/units/${health!.id}/merger`, merger)).status, 303)
   for (const [index, address] of addresses.entries()) t.deepEqual(await readCounts(address), before[index], address)
 })

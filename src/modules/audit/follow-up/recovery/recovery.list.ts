@@ -44,7 +44,7 @@ export const recoveryList = defineList<Recovery>({
           sortOnly: true,
           width: 'wide',
         },
-        unitColumn(await unitDirectory(db), t, {...agency, dayOf: (row) => row.onDay}),
+        unitColumn(await unitDirectory(db), t, {...agency, dayOf: (row) => row.receivedOn}),
         {
           name: 'receivedOn',
           label: t('recovery.receivedOn'),
