@@ -1,6 +1,7 @@
 // The declaration of a list of records. Its page, filters, tables, charts, print, workbook and reports follow from it.
 import type {Ability, Actor, Caller, Deps, NewEvent, Reader, Role} from '#core'
 import type {Problem} from '#lib'
+import type {Day} from '#thai'
 import type {Crumb, Ctx, confirmButton, Option, PageViewerContextWithActor} from '#web'
 import type {ListColumn} from './list-column.ts'
 

@@ -34,15 +34,16 @@ test('the list of leave says who was away on a day, counts only approved days, a
   t.is((await hr.getJson(`${leaveRecordsPath}?on=31/2/2570`)).status, 422)
 })
 
-test('the list of leave and its workbook hold no reason, and nothing of another agency', async (t) => {
+test('an agency’s head finds no reason and no other agency in the list of leave, and cannot export it', async (t) => {
   const {deps, id, named, head, self} = await setUpOfficeForLeaveTests(t)
   const stranger = await insertTestOfficial(deps, named(health).id, {firstName: 'คนอื่น'})
   for (const who of [id, stranger])
     await insertTestLeave(deps, who, ['sick', '2026-11-10', '2026-11-10'], {reason: 'ไข้เลือดออก'})
-  for (const end of ['', '?panel=filters', '/export.xlsx']) {
+  for (const end of ['', '?panel=filters']) {
     const text = (await readReportLines(head, leaveRecordsPath + end)).join()
     t.regex(text, /สมชาย/, end)
     t.notRegex(text, /ไข้เลือดออก|คนอื่น/, end)
   }
+  t.is((await head.get(`${leaveRecordsPath}/export.xlsx`)).status, 403)
   t.is((await self.get(leaveRecordsPath)).status, 404)
 })
