@@ -96,7 +96,7 @@ test('an assessor’s lists contain only the records that the assessor may open'
   const list = await readPageJson(outsider, '/audit/engagements?year=2569')
   t.deepEqual(hrefs(list), sampled.map((id) => `/audit/engagements/${id}`).sort())
   const exported = await downloadWorkbookAsCsv(outsider.client, list.export.href)
-  t.is(exported.text.split('\n').length - 1, sampled.length)
+  t.is(exported.text.split('\n').filter((line) => !/^(\* |,*$)/.test(line)).length - 1, sampled.length)
   t.is(list.lead, 'งานตรวจสอบที่ท่านมีสิทธิ์ดู')
   const page = await readPageJson(outsider, `/audit/engagements/${sampled[0]}`)
   for (const {href} of page.rooms) t.is((await outsider.client.get(href)).status, 200, href)
