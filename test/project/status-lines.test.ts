@@ -6,7 +6,6 @@ import {readText} from '#lib'
 const exceptions = {
   'does not change after the page has loaded': [
     'accounts/sign-in/demo.hbs',
-    'history/event/index.hbs',
     'home.hbs',
     'layouts/page.hbs',
     'layouts/plain.hbs',

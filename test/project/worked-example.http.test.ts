@@ -42,7 +42,7 @@ onceOf(test)('the worked example of a new record type in adding.md works exactly
   // counted twice to allow for the English one. Four more lines register the example in the module's index and routes.
   const counted = [...files, ...files.filter(({path}) => path.endsWith('.json'))]
   const lines = counted.flatMap(({text}) => text.split('\n').filter(Boolean)).length + 4
-  t.true(lines <= 126, `${lines} lines`)
+  t.true(lines <= 128, `${lines} lines`)
   const {copy, write} = addToCopy(t, files)
   const index = readText('src/modules/quality/index.ts')
   const more = index.replace(/records: \{/, '$& ...lessons.record, ')

@@ -1,11 +1,11 @@
 // The options of the filters of the list of results.
 import {ruleOutcomes, ruleSeverities} from '#core/rules'
+import {unitDirectory} from '#modules/personnel'
 import type {ListFilter, ListRequest} from '#services/lists'
 import {sortInThaiOrder} from '#thai'
 import {buildTranslatedOptions} from '#web'
 import {noUnitFilterValue} from './result.ts'
 import {countVisibleResults} from './result-counts.store.ts'
-import {loadUnitNamesById} from './result-list.store.ts'
 import {
   followUpProgressFilterValues,
   getRuleIssuingAuthority,
@@ -35,6 +35,7 @@ export function listResultFilterOptions({catalogue, lang, t, judged}: ResultView
     outcome: ruleOutcomes.map((value) => ({value, label: value === 'breached' ? breached : t(`outcome.${value}`)})),
     excepted: [{value: 'yes', label: t('resultFollowUp.excepted')}],
     rule: [...catalogue.rules.values()].map(({id, title}) => ({value: id, label: title[lang]})),
+    rounds: [{value: 'once', label: t('compliance.result.list.roundsOnce')}],
     subject: subjects,
   }
 }
@@ -43,8 +44,8 @@ export function listResultFilterOptions({catalogue, lang, t, judged}: ResultView
 async function listUnitOptions({deps, ability, query, t}: ListRequest, {unit}: ResultFilter) {
   const counts = query.panel === 'filters' ? await countVisibleResults(deps.db, deps, ability) : []
   const ids = [...new Set([...counts.map(({unitId}) => unitId ?? noUnitFilterValue), ...(unit ? [unit] : [])])]
-  const names = await loadUnitNamesById(deps.db, ids)
-  const options = ids.map((id) => ({value: id, label: names.get(id) ?? describeUnnamedUnit(id, t)}))
+  const directory = await unitDirectory(deps.db)
+  const options = ids.map((id) => ({value: id, label: directory.get(id)?.label ?? describeUnnamedUnit(id, t)}))
   return sortInThaiOrder(options, ({label}) => label)
 }
 
@@ -54,7 +55,7 @@ export async function loadResultFilters(
   filter: ResultFilter,
 ): Promise<ListFilter[]> {
   const {catalogue, t} = reading
-  const {outcome, excepted, rule, subject} = listResultFilterOptions(reading, filter)
+  const {outcome, excepted, rounds, rule, subject} = listResultFilterOptions(reading, filter)
   const authorities = [...new Set([...catalogue.rules.values()].map(getRuleIssuingAuthority))]
   const translated = (values: readonly string[], prefix: string) => buildTranslatedOptions(values, prefix, t)
   return [
@@ -78,7 +79,7 @@ export async function loadResultFilters(
     {
       name: 'rounds',
       label: 'compliance.result.list.rounds',
-      options: [{value: 'once', label: t('compliance.result.list.roundsOnce')}],
+      options: rounds,
     },
   ]
 }

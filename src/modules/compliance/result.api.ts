@@ -138,6 +138,7 @@ export const resultOperations = [
         {value: 'breached', label: translator('en')('outcome.breached')},
       ],
       excepted: (request) => listEnglishOptions(request).excepted,
+      rounds: (request) => listEnglishOptions(request).rounds,
       rule: (request) => listEnglishOptions(request).rule,
       subject: (request) => listEnglishOptions(request).subject,
       unit: async (request) => [

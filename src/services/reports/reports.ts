@@ -31,6 +31,7 @@ export const listSearchableReports = async (deps: Deps, caller: Caller): Promise
       label: title,
       href: namedReportPath(title),
       keywords: `${keywords} รายงาน report`,
+      isSecondary: true,
       shows: () => true,
     })),
   )

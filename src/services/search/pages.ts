@@ -23,6 +23,8 @@ export type SearchablePage = {
   href: string
   /** Extra search terms for the page, in both languages. */
   keywords?: string
+  /** Ranks the page after the others that match as well. */
+  isSecondary?: boolean
   shows(ability: Ability, actor: Actor): boolean
 }
 
@@ -38,7 +40,7 @@ export type PageHit = {href: string; title: string; under: string}
  * A page that the user may open. `under` is the message key of its subtitle. `names` holds the label's search keys in
  * both languages, and `text` adds the keywords.
  */
-type OpenPage = {label: string; href: string; under: string; names: string[]; text: string}
+type OpenPage = {label: string; href: string; under: string; names: string[]; text: string; isSecondary?: boolean}
 
 /** Builds a search key without dots, because people type abbreviations with or without them. */
 const toDotlessKey = (text: string): string => buildNormalisedSearchText(text).replaceAll('.', '')
@@ -59,9 +61,10 @@ async function readOpenPages(deps: Deps, caller: Caller): Promise<OpenPage[]> {
     .flat()
     .filter(({href}) => actor.officialId !== null || !href.includes(':own'))
     .filter(({shows}) => shows(ability, actor))
-    .map(({label, href, keywords = ''}) => ({
+    .map(({label, href, keywords = '', isSecondary = false}) => ({
       label,
       keywords,
+      isSecondary,
       href: href.replace(':own', actor.officialId ?? ''),
       under: findNavEntry(href.replace(':own', 'own'), entries)?.label ?? 'search.ownPages',
     }))
@@ -106,13 +109,18 @@ export async function findPagesMatchingQuery(
   // would match nearly every page name.
   const split = typed.map((words) => words.flatMap(splitWords)).filter((words) => words.every(({length}) => length > 1))
   const shortestFirst = pages.toSorted((a, b) => t(a.label).length - t(b.label).length)
-  const named = [
-    ...shortestFirst.filter(({names}) => names.some((name) => hasAll(name, typed))),
-    ...shortestFirst.filter(({text}) => hasAll(text, typed)),
-  ]
-  const direct = named.length > 0 ? named : shortestFirst.filter(({text}) => hasAll(text, split))
+  const hasName = ({names}: OpenPage) => names.some((name) => hasAll(name, typed))
+  const named = [...shortestFirst.filter(hasName), ...shortestFirst.filter(({text}) => hasAll(text, typed))]
+  const matching = named.length > 0 ? named : shortestFirst.filter(({text}) => hasAll(text, split))
+  const direct = matching.filter(({isSecondary}) => !isSecondary)
+  const secondary = matching.filter(({isSecondary}) => isSecondary)
   const ofTasks = direct.length > 0 ? [] : searchHelpTaskPaths(readings.map(({words}) => words))
-  const found = [...direct, ...ofTasks.flatMap((path) => pages.filter(({href}) => href === path && href !== '/'))]
+  const found = [
+    ...direct,
+    ...secondary.filter(hasName),
+    ...ofTasks.flatMap((path) => pages.filter(({href}) => href === path && href !== '/')),
+    ...secondary,
+  ]
   return [...new Map(found.map((page) => [page.href, page])).values()]
     .slice(0, maxPages)
     .map(({label, href, under}) => ({href, title: t(label), under: t(under)}))

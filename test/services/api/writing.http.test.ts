@@ -192,10 +192,7 @@ once('the filters of each described list give the same rows for a label as for i
   for (const [path, account] of Object.entries(listReaders)) {
     const person = await signedInClient(deps, nobody, account)
     const program = await createApiClient(person, {access: 'read'})
-    const filters = await person.get(`${path}/filters?lang=en`)
-    const choices = listShownChoices(
-      filters.status === 200 ? filters.text : (await person.get(`${path}?panel=filters&lang=en`)).text,
-    )
+    const choices = listShownChoices((await person.get(`${path}?panel=filters&lang=en`)).text)
     t.true(choices.length > 0, path)
     for (const {name, value, label} of choices) {
       const rows = async (text: string) =>

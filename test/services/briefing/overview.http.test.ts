@@ -22,7 +22,7 @@ async function cardsOf(client: Client, path = '/overview'): Promise<Record<strin
 async function lengthOf(client: Client, href: string): Promise<string> {
   const {total, items, rows, unopened = [], earlier} = (await client.getJson(href)).json()
   if (href.endsWith('#earlier')) return String(earlier.rows.length + earlier.more.length)
-  return (total ?? (items ?? rows).length + unopened.length).toLocaleString('en')
+  return ((total ?? (items ?? rows).length) + unopened.length).toLocaleString('en')
 }
 
 const valuesOf = (card: OverviewCard | undefined) => card?.chart?.rows.map(({value}) => value)

@@ -15,11 +15,11 @@ const right = {label: 'เช่ารถ', takenOn: '5/1/2570', reason: 'พิ
 
 test('a manual register entry can be corrected, and withdrawing it frees its number', async (t) => {
   const {hr, chief, path, page} = await withEntry(t)
-  const {correct} = (await page()).items[0]
+  const correct = (await page()).items[0].actions[0].link.href
   t.is((await chief.post(correct, right)).status, 403)
   t.is((await hr.post(correct, {...right, takenOn: '5/12/2569'})).status, 422)
   t.is((await hr.post(correct, right)).status, 303)
-  t.like((await page()).items[0], {label: 'เช่ารถ', day: '2027-01-05'})
+  t.like((await page()).items[0], {label: 'เช่ารถ', takenOn: '2027-01-05'})
   t.is((await hr.post(correct, right)).status, 409)
   t.is((await hr.post(correct, {...right, withdraw: 'yes', version: '2'})).status, 303)
   t.is((await hr.get(correct)).status, 404)

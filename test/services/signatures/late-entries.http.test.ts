@@ -3,11 +3,11 @@ import {newId} from '#lib'
 import type {Client} from '../../support/app.ts'
 import {setUpEmptyInstallation} from '../../support/services/new-office.ts'
 
-type Item = {href: string; under: string; cells: {text: string}[]}
+type Item = {href: string | null; act: string; days: number}
 
 const listOf = async (reader: Client, query = ''): Promise<Item[]> =>
   (await reader.getJson(`/recorded-later${query}`)).json().items
-const gapsFor = async (reader: Client, query = '') => (await listOf(reader, query)).map(({cells}) => cells[2]?.text)
+const gapsFor = async (reader: Client, query = '') => (await listOf(reader, query)).map(({days}) => String(days))
 
 /**
  * Sets up an office where, on 15 January, HR uses an ordinary form to register documents dated 4, 13 and 15 January.
@@ -25,8 +25,8 @@ test('a backdated entry from an ordinary form is listed with its delay in days, 
   const {as, id, auditor, register} = await backDated(t)
   t.deepEqual(await gapsFor(auditor), ['2', '11'])
   t.deepEqual(await gapsFor(auditor, '?over=7'), ['11'])
-  t.like((await listOf(auditor))[0], {href: ''})
-  t.like((await listOf(await as('head-of-office', id)))[0], {href: register, under: 'ออกเลข'})
+  t.like((await listOf(auditor))[0], {href: null})
+  t.like((await listOf(await as('head-of-office', id)))[0], {href: register, act: 'ออกเลข'})
 })
 
 test('a correction appears in the list of backdated entries if it makes the record’s date earlier, but not if it keeps the date', async (t) => {

@@ -120,7 +120,7 @@ export const samplePageModel = (lang: Lang) => ({
   },
   law: ['met', 'due', 'breached', 'undecided', 'not-applicable'].map(law),
   search: {action: '/s', q: '', label: 'ค้นหาชื่อ', placeholder: 'ชื่อ', keep: [{name: 'unit', value: 'a'}]},
-  filters: {action: '/s', count: 1, keep: [], fields: []},
+  filters: {action: '/s', count: 1, keep: [], groups: []},
   chips: [{label: 'ระดับ', href: '/c'}],
   clear: '/s',
   pager: {more: true, first: '/f', next: '/n'},
@@ -136,7 +136,7 @@ export const allPartialsTemplate = `
 {{#*inline "main"}}
 {{> partials/callout callout}}{{> partials/tabs label=title}}{{> partials/facts}}{{> partials/timeline}}{{> partials/tiles}}{{> partials/awaits items=awaits}}
 {{> partials/progress progress}}{{> partials/confirm removal}}{{#each law}}{{> partials/law/result}}{{/each}}
-{{> partials/list/search search}}{{> partials/list/filters filters}}{{> partials/list/chips}}{{> partials/list/pager pager}}
+{{> partials/list/search search}}{{> partials/filter-menu}}{{> partials/list/chips}}{{> partials/list/pager pager}}
 {{> partials/list/empty empty}}{{> partials/list/export export}}
 <form class="form" method="post" action="/f" enctype="multipart/form-data">{{> partials/form/errors form}}{{> partials/form/hidden form}}{{> partials/form/fields form}}{{> partials/form/actions submit="บันทึก" cancel="/"}}</form>
 {{/inline}}
