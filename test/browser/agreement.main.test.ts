@@ -14,7 +14,7 @@ const targets = {target1: '70', target2: '75', target3: '80', target4: '85', tar
 
 async function drafted(hr: Page, kind: string, unit: string): Promise<string> {
   await hr.goto('/agreements')
-  await followLinkTo(hr, '/new?year=2570')
+  await followLinkTo(hr, '/agreements/new?year=2570')
   await fillAndSubmit(hr, {kind, unitId: unit})
   await mainHeading(hr, unit).waitFor()
   return new URL(hr.url()).pathname

@@ -178,17 +178,18 @@ const afterCrawl = (title: string, check: (t: ExecutionContext, result: Awaited<
  */
 const byRecords: [RegExp, TestAccountName[]][] = [
   [
-    /^\/(committees|meetings|resolutions(\/tasks)?)(\/export\.xlsx)?$/,
+    /^\/(committees|meetings(\/attendance)?|resolutions(\/tasks)?)(\/export\.xlsx)?$/,
     ['governor', 'deputy-governor', 'member', 'unit-head'],
   ],
   [/^\/personnel\/salary-rounds$/, ['deputy-governor', 'member', 'unit-head']],
   [/^\/appraisal\/(calibration|scores)/, ['deputy-governor', 'secretary', 'unit-head']],
+  [/^\/appraisal\/scores$/, ['member']],
   [/^\/agreements\/(dashboard|coverage)\//, ['governor', 'deputy-governor', 'hr-head', 'hr-officer']],
   [/^\/agreements\/dashboard\//, ['head-of-office', 'agency-clerk', 'unit-head']],
-  [/^\/(integrity\/(complaints|cases|clocks)|duties\/control)(\/export\.xlsx)?$/, ['unit-contact']],
+  [/^\/(integrity\/(complaints|cases|clocks|penalties)|duties\/control)(\/export\.xlsx)?$/, ['unit-contact']],
   [/^\/audit\/(quality(\/standards|\/assessments)?|engagements(\/export\.xlsx)?)$/, ['assessor']],
   [
-    /^\/audit(\/(plans|charter|long-term-plans|annual-reports|risk(\/grid|\/print)?|universe(\/filters|\/export\.xlsx)?))?$/,
+    /^\/audit(\/(plans|charter|long-term-plans|annual-reports|risk(\/grid|\/print)?|universe(\/export\.xlsx)?))?$/,
     ['assessor'],
   ],
 ]

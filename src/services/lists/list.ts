@@ -1,5 +1,14 @@
 // The declaration of a list of records. Its page, filters, tables, charts, print, workbook and reports follow from it.
-import type {Ability, Actor, Caller, Deps, NewEvent, Reader, Role} from '#core'
+import {
+  type Ability,
+  type Actor,
+  type Caller,
+  type Deps,
+  hasOfficeRole,
+  type NewEvent,
+  type Reader,
+  type Role,
+} from '#core'
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import type {Crumb, Ctx, confirmButton, Option, PageViewerContextWithActor} from '#web'
@@ -204,6 +213,9 @@ export const canExportList = ({exports}: List, {ability, actor}: Pick<Caller, 'a
   typeof exports === 'boolean' ? exports : (exports.allows?.(ability, actor) ?? true)
 
 export const isListReported = (list: List, {ability, actor}: Pick<Caller, 'ability' | 'actor'>): boolean =>
-  list.area !== undefined && list.allows(ability, actor) && (list.offers?.(ability, actor) ?? true)
+  list.area !== undefined &&
+  hasOfficeRole(actor) &&
+  list.allows(ability, actor) &&
+  (list.offers?.(ability, actor) ?? true)
 
 export const withoutEmpty = <T>(entries: Optional<T> = []): T[] => entries.filter((entry): entry is T => Boolean(entry))

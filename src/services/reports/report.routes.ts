@@ -77,9 +77,10 @@ const fields = {
 /** @throws Refusal not-found if the address is not that of a list which the user may open */
 async function requireListAddress(ctx: Ctx, deps: Deps) {
   const typed = parseFields(addressFields, ctx.method === 'POST' ? ctx.state.body : parseQueryParams(ctx))
-  const list = orNotFound((await loadReportedLists(deps, requireOfficeRole(ctx))).find(({path}) => path === typed.path))
+  const lists = await loadReportedLists(deps, requireOfficeRole(ctx))
+  if (typed.path !== '' && !lists.some(({path}) => path === typed.path)) throw notFound()
   const parameters = Object.entries(parseQueryParams({querystring: typed.query}))
-  return {path: list.path, query: withQuery('', parameters).slice(1), values: parameters.map(([, value]) => value)}
+  return {path: typed.path, query: withQuery('', parameters).slice(1), values: parameters.map(([, value]) => value)}
 }
 
 export const reportRoutes: PageRouteRegistrar = (router, deps) => {
@@ -95,12 +96,14 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
   form('add', {
     path: saveViewPath,
     load: (ctx) => requireListAddress(ctx, deps),
+    elsewhere: ({path}) => (path === '' ? reportsPath : null),
     fields: {...addressFields, ...fields},
     page: ({path, query}) => ({
       back: query ? `${path}?${query}` : path,
       hidden: Object.entries({path, query}).map(([name, value]) => ({name, value})),
     }),
     async run(tx, {path, query, values}, {name, sharedWith}) {
+      if (path === '') throw notFound()
       // The register keeps national IDs encrypted, and a saved address would not be.
       if (values.some((value) => findNationalIds(value).length > 0))
         throw invalidField('name', 'savedList.hasNationalId')
