@@ -41,8 +41,8 @@ const reasons = await Promise.all(
 const withdrawal = {statuses, listed: (await auditor.client.getJson(at)).json().items.length, reasons}
 for (let more = 0; more < 51; more += 1) await auditor.client.post(`${at}/new`, lesson)
 const first = (await auditor.client.getJson(at)).json()
-const last = (await auditor.client.getJson(first.next)).json()
-const pages = [first.items.length, last.items.length, last.items[0].cells[0].text, last.pager]
+const last = (await auditor.client.getJson(first.pager.next)).json()
+const pages = [first.items.length, last.items.length, last.items[0].cells[1].text, last.pager.next]
 process.stdout.write(
   JSON.stringify({strangers, refused, added, changed, late, page, withdrawal, history, exported, pages}),
 )

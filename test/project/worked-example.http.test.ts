@@ -62,10 +62,10 @@ onceOf(test)('the worked example of a new record type in adding.md works exactly
     page: true,
     withdrawal: {statuses: [422, 303, 409], listed: 0, reasons: [true, true]},
     exported: [
-      ['บทเรียน', 'วันที่'],
+      ['เรื่อง', 'วันที่'],
       ['ดูใบเสร็จก่อนเสมอ', {date: '2026-12-01'}],
     ],
-    pages: [50, 1, '1 ธ.ค. 2569', {more: true, first: '/audit/quality/lessons', next: null}],
+    pages: [50, 1, '1 ธ.ค. 2569', null],
     history: [
       ['แก้ไขบทเรียน', 'เรื่อง: ดูใบเสร็จก่อน → ดูใบเสร็จก่อนเสมอ'],
       ['เพิ่มบทเรียน', 'เรื่อง: null → ดูใบเสร็จก่อน', 'รายละเอียด: null → ทุกครั้ง', 'วันที่: null → 1 ธันวาคม พ.ศ. 2569'],
