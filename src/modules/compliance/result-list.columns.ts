@@ -50,7 +50,7 @@ const outcomeTones = {
   'not-applicable': 'neutral',
 }
 
-/** The columns that a result and a forecast breach have from their rule. */
+/** Builds the columns that describe a row's rule. The lists of results and of forecast breaches share them. */
 export function buildRuleColumns<Row extends {ruleId: string}>({catalogue, lang, t}: ResultViewContext) {
   return {
     rule: {

@@ -1,15 +1,7 @@
 // A list for programs. It sorts, counts and selects by the same columns as the list's page, and pages with `next`.
 import {z} from 'zod'
 import {invalid, invalidField, notFound, type Problem} from '#lib'
-import {
-  arrangeListRows,
-  buildListRequest,
-  type List,
-  type ListQuery,
-  type ListSource,
-  readCellData,
-  toPlainNumber,
-} from '#services/lists'
+import {arrangeListRows, buildListRequest, type List, type ListQuery, type ListSource} from '#services/lists'
 import {withQuery} from '#web'
 import {type ChangeSource, changesAnswer, changesQuery, readChangesPage} from './changes.ts'
 import * as input from './input.ts'
@@ -187,8 +179,7 @@ function findUnreadableColumns<Row>(parameters: Record<string, string>, {columns
 }
 
 /**
- * Opens a declared list for an operation. `fieldsOf` gives the named columns as the fields of an item: days as
- * `YYYY-MM-DD`, amounts in baht, and codes in words.
+ * Opens a declared list for an operation, which then sorts, counts and pages by the list's own columns and queries.
  * @param query the list's own filters, if the operation names them differently
  * @throws Refusal not-found, invalid
  */
@@ -201,19 +192,9 @@ export async function openDeclaredList<Row, Parent>(
   if (!list.allows(caller.ability, caller.actor)) throw notFound()
   const parent = (await list.load?.(ctx, deps)) as Parent
   const source = await list.open(buildListRequest(deps, caller, {query, lang, purpose: 'api'}), parent)
-  function fieldsOf<Item>(row: Row, schema: z.ZodObject & z.ZodType<Item>): Item {
-    const fields = Object.keys(schema.shape).map((name) => {
-      const column = source.columns.find((each) => each.name === name)
-      if (!column) throw new Error(`${list.path} has no column ${name}`)
-      const data = readCellData(column, row)
-      return [name, typeof data === 'number' ? toPlainNumber(column, data) : data]
-    })
-    return Object.fromEntries(fields)
-  }
   const {readPage} = source
   return {
     source,
-    fieldsOf,
     ...(readPage && {readPage: () => readPage(query, apiPageSize).then((page) => ({total: null, ...page}))}),
   }
 }

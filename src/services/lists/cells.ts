@@ -47,7 +47,7 @@ function listSecondLines<Row>(columns: readonly ListColumn<Row>[], row: Row, lan
   return texts.length > 0 ? [{text: texts.join(' · '), tone: null, isSecondLine: true}] : noLines
 }
 
-/** Builds the model of `lists/_cell`. `under` are the columns that are shown as its second line. */
+/** Builds a cell of `lists/_rows`. `under` are the columns that are shown as its second line. */
 export function buildPageCell<Row>(column: ListColumn<Row>, under: readonly ListColumn<Row>[], row: Row, words: Words) {
   const data = readCellData(column, row)
   const remarks = listRemarks(column, row)

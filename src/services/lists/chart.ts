@@ -9,7 +9,7 @@ import type {ListView} from './list-view.ts'
 import {formatFigure, formatKeyLabel, formatMeasureLabel, formatSummaryTitle} from './summary.page.ts'
 import type {Axis, Figure, Summary, Totals} from './summary.ts'
 
-/** What can still be read on a slide. */
+/** The limits of a chart, beyond which its labels could not be read on a slide. */
 const maxSeries = chartShades.length
 const maxCategories = 20
 const maxPeriods = 24

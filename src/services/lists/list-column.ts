@@ -46,7 +46,7 @@ export type ListColumn<Row> = {
   order?: readonly string[]
   /** Returns the text for page and workbook, where `value` is only a key to sort or group by. */
   text?(row: Row): string
-  /** Words a number on the page, as in '40 %'. The workbook gets the number. */
+  /** Formats a number for the page, as in '40 %'. The workbook gets the number. */
   format?(value: number): string
 
   /** Shows the value as a badge in this tone, or as plain text if the tone is null. */

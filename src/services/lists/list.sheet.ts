@@ -133,11 +133,11 @@ export async function buildListSheet<Row>(
       : {
           headings: columns.map(({label}) => label),
           widths: columns.map(({kind, width}) => (kind ? 18 : width === 'nowrap' ? 20 : 40)),
-          // A number that the list words itself may be a year, which must have no separator.
+          // A number with a `format` of its own may be a year, which must have no separator.
           numberFormats: columns.map((it) => (it.format && it.kind !== 'money' ? undefined : chooseNumberFormat(it))),
           rows: listRows(),
           count: arranged?.rows.length ?? null,
-          // Programs read every row of a workbook with stored values as a record.
+          // An import reads a workbook with stored values, so it gets no rows of conditions.
           notes: [...(source.keepsStoredValues ? [] : await describeConditions(opened)), ...(source.notes ?? [])],
           keepsStoredValues: source.keepsStoredValues ?? false,
         }),

@@ -13,7 +13,7 @@ import {
 
 export const movementsPath = `${officialsPath}/movements`
 
-/** The list shows the dates of first appointments. */
+/** The list of movements reveals dates of first appointment, so it needs the permission to read `enteredOn`. */
 export const canListMovements = (ability: Ability) => isPermittedInNamedUnit(ability, 'read', 'Official', 'enteredOn')
 
 export const directions = ['joined', 'left'] as const

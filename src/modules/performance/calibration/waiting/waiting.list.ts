@@ -98,7 +98,10 @@ function buildColumns(directory: UnitDirectory, {today, t}: ListRequest): ListCo
 
 type Scope = {round: CalibrationRound | null; step: AppraisalStep | null; unit: string | null}
 
-/** The form pages like this list in its usual order, so it is offered only while it would have the same people. */
+/**
+ * Builds the link to the form that records paper signatures. That form ignores sorting and column filters, so the link
+ * is left out while the list has any.
+ */
 function buildSignatureLink({round, step, unit}: Scope, rows: readonly Row[], {ability, query, t}: ListRequest) {
   if (!round || (step !== 'review' && step !== 'acknowledge')) return null
   if (query.sort || Object.keys(query).some(isColumnFilterParameter)) return null

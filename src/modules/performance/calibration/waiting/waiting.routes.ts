@@ -12,7 +12,7 @@ import {buildEmptyCalibrationPage, canSeeAppraisalProgress, loadCalibrationConte
 import {paperSignaturePermissions, type SignedAppraisalStep} from '../step.ts'
 import {type AppraisalAwaitingSignature, listAppraisalsAwaitingSignature} from './waiting.store.ts'
 
-/** The form has the people of one page of the list. */
+/** The number of appraisals on the form for paper signatures. It equals one page of the list of pending appraisals. */
 const pendingAppraisalsPageSize = 50
 
 // HR records many paper signatures at once through the form below, because most officials have no account and most

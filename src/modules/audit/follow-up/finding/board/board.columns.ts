@@ -74,7 +74,7 @@ export async function buildFindingColumns(
     ]
   }
 
-  // The order is that of the workbook, in which programs find the columns by their places.
+  // The workbook has the columns in this order.
   return [
     {
       ...unitColumn(directory, t, {
