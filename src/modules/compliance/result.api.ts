@@ -147,7 +147,12 @@ export const resultOperations = [
       ],
     },
     cursors: ['after'],
-    columns: {sort: ['record', ...countColumns], count: countColumns, dates: ['dueOn', 'since']},
+    columns: {
+      sort: ['record', ...countColumns],
+      count: countColumns,
+      dates: ['dueOn', 'since'],
+      cells: ['agency', 'authority', 'daysOpen'],
+    },
     item,
     open: openResultList,
   }),

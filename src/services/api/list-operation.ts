@@ -1,16 +1,25 @@
 // A list for programs. It sorts, counts and selects by the same columns as the list's page, and pages with `next`.
 import {z} from 'zod'
-import {invalid, invalidField, notFound, type Problem} from '#lib'
-import {arrangeListRows, buildListRequest, type List, type ListQuery, type ListSource} from '#services/lists'
+import {invalid, invalidField, notFound} from '#lib'
+import {
+  arrangeListRows,
+  buildListRequest,
+  type List,
+  type ListQuery,
+  type ListSource,
+  type OpenedList,
+  pickColumns,
+} from '#services/lists'
 import {withQuery} from '#web'
 import {type ChangeSource, changesAnswer, changesQuery, readChangesPage} from './changes.ts'
 import * as input from './input.ts'
+import {addCells, cellsAnswer, withCellsField} from './list-cells.ts'
 import {type ApiRequest, type NoFields, type Operation, type OperationHead, readOperation} from './operation.ts'
 import {describeUnknown, type Shape, type ValuesOf} from './read-request.ts'
 import {href, text} from './shapes.ts'
 
-/** The names of the columns by which programs can sort, count or select. These names are promised. */
-type ColumnNames = {sort?: readonly string[]; count?: readonly string[]; dates?: readonly string[]}
+/** The names of the columns that programs can sort, count or select by, or get as `cells`. These names are promised. */
+type ColumnNames = Partial<Record<'sort' | 'count' | 'dates' | 'cells', readonly string[]>>
 
 type RowsPage<Row> = {
   rows: readonly Row[]
@@ -19,8 +28,8 @@ type RowsPage<Row> = {
   next: Record<string, string | number> | null
 }
 
-type OpenedList<Row, Item, More> = {
-  source: ListSource<Row>
+type OpenedOperation<Row, Item, More> = {
+  source: ListSource<Row> & Pick<OpenedList<Row>, 'recordRead'>
   /**
    * Reads one page in the default order from the database, or returns null if only `source.readAll` can apply the
    * filters. A list that can be long needs it, because otherwise each page reads all rows.
@@ -28,11 +37,15 @@ type OpenedList<Row, Item, More> = {
   readPage?(): Promise<RowsPage<Row> | null>
   /** Reads the rows with these ids that pass the filters. The default picks them from `source.readAll`. */
   readRows?(ids: string[]): Promise<readonly Row[]>
+  /** Lists the columns of `cells` once the rows are read. The default is those that the request names. */
+  listCellColumns?(): string[]
   /** Converts the rows of one page to `items`, and adds the answer's `more` fields. */
   present(rows: readonly Row[]): Promise<{items: Item[]} & More> | ({items: Item[]} & More)
 }
 
-type ListOperation<Row, Query extends Shape, Item extends z.ZodType, More extends Shape> = OperationHead<Query> & {
+type ItemSchema = z.ZodObject & z.ZodType<{id: string}>
+
+type ListOperation<Row, Query extends Shape, Item extends ItemSchema, More extends Shape> = OperationHead<Query> & {
   /** The message key of the answer's `title`. */
   title: string
   item: Item
@@ -44,7 +57,7 @@ type ListOperation<Row, Query extends Shape, Item extends z.ZodType, More extend
   /** Lets the list take `changedSince`. */
   changes?: ChangeSource<ApiRequest<NoInfer<Query>>>
   /** Checks the caller's permission and applies the list's own filters. */
-  open(request: ApiRequest<Query>): Promise<OpenedList<Row, z.output<NoInfer<Item>>, ValuesOf<NoInfer<More>>>>
+  open(request: ApiRequest<Query>): Promise<OpenedOperation<Row, z.output<NoInfer<Item>>, ValuesOf<NoInfer<More>>>>
 }
 
 /** The number of items on a page, unless `readPage` has its own. */
@@ -96,7 +109,7 @@ const counts = z
 /** Declares a GET that lists records. */
 export function listOperation<
   Row extends {id: string},
-  Item extends z.ZodType,
+  Item extends ItemSchema,
   Query extends Shape = NoFields,
   More extends Shape = NoFields,
 >(declared: ListOperation<Row, Query, Item, More>): Operation {
@@ -105,10 +118,11 @@ export function listOperation<
   const skip = input.integer(0, 1e9).optional().describe('Where the page begins. Do not make it: follow `next`.')
   const answer = z.object({
     title: text.describe('The name of the list.'),
-    items: z.array(declared.item).describe('The records of this page.'),
+    items: z.array(columns.cells ? withCellsField(declared.item) : declared.item).describe('The records of this page.'),
     next: href.nullable().describe('The path and query of the next page; null on the last.'),
     total: z.int().nullable().describe('The number of items on all pages; null where they are not counted.'),
     ...(columns.count && {counts: counts.nullable().describe('The counts that `countBy` asks for; else null.')}),
+    ...(columns.cells && cellsAnswer),
     ...(changes && changesAnswer),
     ...declared.more,
   })
@@ -121,36 +135,51 @@ export function listOperation<
     )
     const linkTo = (more: RowsPage<Row>['next']) => more && withQuery(withQuery(ctx.path, own), more)
     const arranging = Object.keys(columnParameters).filter((name) => query[name] !== undefined)
+    const parameters = Object.fromEntries(arranging.map((name) => [name, String(query[name])]))
     const list = await declared.open(request)
-    const respond = async ({rows, total, next}: RowsPage<Row>, more: object = {}) => ({
-      title: t(declared.title),
-      ...(await list.present(rows)),
-      next: linkTo(next),
-      total,
-      ...(columns.count && {counts: null}),
-      ...(changes && {removed: [], nextChangedSince: null, isFullCopy: false}),
-      ...more,
-    })
+    const {source} = list
+    const named = listNamedColumns({...parameters, columns: String(query.columns ?? '')})
+    // A page would ignore a column that this reader lacks.
+    const unreadable = named.filter(({column}) => !source.columns.some(({name}) => name === column))
+    if (unreadable.length > 0)
+      throw invalid(
+        unreadable.map(({field, column}) => ({field, message: {key: 'api.columnUnavailable', values: {column}}})),
+      )
+
+    async function respond({rows, total, next}: RowsPage<Row>, more: object = {}) {
+      const presented = await list.present(rows)
+      const names = list.listCellColumns?.() ?? named.flatMap(({field, column}) => (field === 'columns' ? column : []))
+      await source.recordRead?.({rows, columnNames: [...names, ...named.map(({column}) => column)]})
+      const cellColumns = pickColumns(source.columns, [...new Set(names)])
+      return {
+        title: t(declared.title),
+        ...presented,
+        ...(columns.cells && (await addCells(presented.items, {source, rows, columns: cellColumns}, request))),
+        next: linkTo(next),
+        total,
+        ...(columns.count && {counts: null}),
+        ...(changes && {removed: [], nextChangedSince: null, isFullCopy: false}),
+        ...more,
+      }
+    }
+
     if (query.afterChange && !query.changedSince) throw invalidField('changedSince', 'form.required')
     if (changes && query.changedSince) {
       const refused = [...arranging, ...['skip', ...cursors.map(String)].filter((name) => query[name] !== undefined)]
       if (refused.length > 0) throw invalid(refused.map((field) => ({field, message: {key: 'api.notWithChanges'}})))
-      const readRows = list.readRows ?? ((ids) => pickRows(list.source, ids))
+      const readRows = list.readRows ?? ((ids) => pickRows(source, ids))
       const {page, ...more} = await readChangesPage(request, changes, readRows)
       return respond(page, more)
     }
     const page = arranging.length === 0 && query.skip === undefined && (await list.readPage?.())
     if (page) return respond(page)
-    const parameters = Object.fromEntries(arranging.map((name) => [name, String(query[name])]))
-    const problems = findUnreadableColumns(parameters, list.source)
-    if (problems.length > 0) throw invalid(problems)
     const unarranged = withQuery(
       ctx.path,
       own.filter(([name]) => !(name in columnParameters)),
     )
-    const {rows: selected, counts, unknownKeys} = await arrangeListRows(list.source, parameters, unarranged, request)
+    const {rows: selected, counts, unknownKeys} = await arrangeListRows(source, parameters, unarranged, request)
     // A record that is counted in several groups has a row for each, and is still one item.
-    const {recordIdOf} = list.source
+    const {recordIdOf} = source
     const rows = recordIdOf ? [...Map.groupBy(selected, recordIdOf).values()].flatMap((own) => own[0] ?? []) : selected
     if (unknownKeys.length > 0)
       throw invalid(unknownKeys.map(({field, key, known}) => ({field, message: describeUnknown('value', key, known)})))
@@ -160,7 +189,16 @@ export function listOperation<
     return respond({rows: rows.slice(start, end), total: rows.length, next}, columns.count && {counts})
   }
 
-  const query = {...declared.query, ...columnParameters, ...(changes && changesQuery), skip} as unknown as Query
+  const cellsQuery = columns.cells && {
+    columns: input.commaList(input.choice(columns.cells)).optional().describe('Further values to give in `cells`.'),
+  }
+  const query = {
+    ...declared.query,
+    ...columnParameters,
+    ...cellsQuery,
+    ...(changes && changesQuery),
+    skip,
+  } as unknown as Query
   return readOperation<z.ZodType, Query>({...declared, query, answer, read})
 }
 
@@ -169,14 +207,11 @@ async function pickRows<Row extends {id: string}>(source: ListSource<Row>, ids: 
   return ((await source.readAll?.([])) ?? []).filter(({id}) => wanted.has(id))
 }
 
-/** Finds the parameters that name a column which this reader lacks. A page would ignore them. */
-function findUnreadableColumns<Row>(parameters: Record<string, string>, {columns}: ListSource<Row>): Problem[] {
-  return Object.entries(parameters).flatMap(([field, value]) => {
+const listNamedColumns = (parameters: Record<string, string>) =>
+  Object.entries(parameters).flatMap(([field, value]) => {
     const names = field.includes('.') ? field.split('.').slice(1) : value.replace(/^-/, '').split(',')
-    const missing = names.find((name) => !columns.some((column) => column.name === name))
-    return missing ? {field, message: {key: 'api.columnUnavailable', values: {column: missing}}} : []
+    return names.filter(Boolean).map((column) => ({field, column}))
   })
-}
 
 /**
  * Opens a declared list for an operation, which then sorts, counts and pages by the list's own columns and queries.

@@ -10,6 +10,7 @@ import {
   type ListRequest,
   notApplicable,
   type OpenedList,
+  pageByOffset,
 } from '#services/lists'
 import {findSignatureHandler, formatSignerNote, loadPaperEntryLabel} from '#services/signatures'
 import {daysBetween} from '#thai'
@@ -151,12 +152,9 @@ function openEntries(request: ListRequest, path: string, query: EntryQuery) {
   const source = {
     columns: buildColumns(request),
     shown: ['name', 'act', 'doneOn', 'recordedOn', 'days', 'recordedBy', 'scan', 'signer', 'signerNote'],
-    async readPage({from = ''}, limit) {
-      const offset = /^\d{1,7}$/.test(from) ? Number(from) : 0
-      const end = offset + limit
-      const rows = await loadVisibleEntries(request, query, over, end + 1)
-      return {rows: rows.slice(offset, end), next: rows.length > end ? {from: end} : null}
-    },
+    readPage: pageByOffset(async (offset, limit) =>
+      (await loadVisibleEntries(request, query, over, offset + limit)).slice(offset),
+    ).readPage,
     async readAll(columnNames) {
       const rows = await loadVisibleEntries(request, query, over)
       return columnNames.includes('name') || columnNames.includes('act') ? addTexts(request, rows) : rows

@@ -1,4 +1,4 @@
-// Turns a column's value into the cell of a page and the cell of a workbook.
+// Turns a column's value into the cell of a page, of a workbook and of the API.
 import type {Translate} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
 import {formatDay, type Lang} from '#thai'
@@ -69,4 +69,19 @@ export function buildSheetCell<Row>(column: ListColumn<Row>, row: Row, t: Transl
   const value = column.value(row)
   if (value === hiddenValue) return t('list.hiddenValue')
   return (!column.kind && (value === notApplicable ? column.notApplicableLabel : column.unrecordedLabel)) || null
+}
+
+/** A program gets the stored value beside its text, unless that value is only a key to sort by. */
+export function buildDataCell<Row>(column: ListColumn<Row>, row: Row, {t, lang}: Words) {
+  const {name, label} = column
+  const stored = column.value(row)
+  const data = readCellData(column, row)
+  if (data === null || typeof stored === 'symbol') {
+    const isRestricted = stored === hiddenValue
+    const absent = stored === notApplicable ? column.notApplicableLabel : column.unrecordedLabel
+    return {name, label, text: isRestricted ? t('list.hiddenValue') : (absent ?? ''), value: null, isRestricted}
+  }
+  const text = formatCellData(column, data, lang)
+  const value = typeof stored === 'number' ? toPlainNumber(column, stored) : column.text ? text : stored
+  return {name, label, text, value, isRestricted: false}
 }

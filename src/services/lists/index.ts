@@ -1,7 +1,7 @@
 // Lists: the page, filters, tables, charts, print and export of each follow from one declaration.
 export {arrangeListRows} from './arranged-data.ts'
 export {isColumnFilterParameter, listFilteredColumnNames} from './arrangement.ts'
-export {readCellData} from './cells.ts'
+export {buildDataCell} from './cells.ts'
 export {applyFilterFormFields} from './filter-fields.ts'
 export {loadListPage, serveList} from './list.routes.ts'
 export {createListSheetLoader} from './list.sheet.ts'
@@ -18,6 +18,7 @@ export {
   reportAreas,
 } from './list.ts'
 export {
+  ageInDays,
   type ColumnValue,
   fiscalYearColumn,
   hiddenValue,
@@ -28,7 +29,7 @@ export {
   translatedCodes,
 } from './list-column.ts'
 export {buildListExportEvent, buildUncountedListExportEvent} from './list-export.store.ts'
-export {buildListRequest, openListView, readPages} from './list-view.ts'
+export {buildListRequest, openListView, pickColumns, readPages} from './list-view.ts'
 export {pageByOffset} from './offset-pages.ts'
 export {resolvePeriodEnd} from './periods.ts'
 export {readyReportPath, reportsPath, savedViewPath, savedViews, saveViewPath} from './saved-view.ts'

@@ -103,6 +103,9 @@ export const fiscalYearColumn = <Row extends {fiscalYear: number}>(t: Translate)
   width: 'nowrap',
 })
 
+/** The type of a column of days that something has been open or overdue. */
+export const ageInDays = {kind: 'number', sortOnly: true, averagedOnly: true, bands: [31, 91, 181, 366]} as const
+
 /** The values of a column of instants. They are shown with their time, and sorted, filtered and grouped by their day. */
 export const instantValues = <Row>(instantOf: (row: Row) => string | null, lang: Lang) => ({
   kind: 'day' as const,

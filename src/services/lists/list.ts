@@ -102,8 +102,8 @@ export type OpenedList<Row> = ListSource<Row> & {
   /** The buttons at the end of a row. */
   rowActions?(row: Row): Optional<Link | ReturnType<typeof confirmButton>>
   /**
-   * The parameters that the list has added to the address, such as all states for a filter by the date of closing. They
-   * are shown as chips, and every link of the page keeps them.
+   * The parameters that were added to the address, such as those of `List.liftedDefaults`. They are shown as chips, and
+   * every link of the page keeps them.
    */
   implied?: ListQuery
   /** Loads the list's own filters. It is called only when their labels are needed. */

@@ -61,6 +61,36 @@ once('every list gives each record once over its pages, in any order, and counts
   }
 })
 
+const listCellNames = (parameters: Parameter[]) => parameters.find(({name}) => name === 'columns')?.schema?.items?.enum
+
+once('the cells of every list hold what its page shows in the same columns', async (t) => {
+  const {deps, nobody, lists, as} = await openProvince(t)
+  const withCells = lists.filter(({parameters}) => listCellNames(parameters))
+  t.true(withCells.length >= 10)
+  for (const {path, parameters, reader} of withCells) {
+    const program = await as(reader)
+    const person = await signedInClient(deps, nobody, reader)
+    t.like((await program.get(path)).json(), {columns: {length: 0}, items: {0: {cells: {length: 0}}}}, path)
+    for (const name of listCellNames(parameters) ?? []) {
+      const address = `${path}?columns=${name}`
+      const items = (await readAllPages(program, address)).flatMap((page) => page.items)
+      const cells = new Map(items.map(({id, cells: [cell]}) => [id, cell]))
+      const rows = (await person.getJson(address)).json().items.filter(({id}: {id: string}) => cells.has(id))
+      t.true(rows.length > 0, address)
+      for (const row of rows) {
+        const {value, text} = cells.get(row.id)
+        const onPage = row[name]
+        const inApi = typeof onPage === 'number' && name === 'salary' ? value * 100 : value
+        // The page names a work group together with its office.
+        t.true(
+          onPage === inApi || onPage === text || (name === 'unit' && onPage.includes(text)),
+          `${address}: ${onPage}, ${text}`,
+        )
+      }
+    }
+  }
+})
+
 once(
   'every list refuses an unknown or repeated parameter and an unknown value, and takes each described value',
   async (t) => {
@@ -122,12 +152,13 @@ once(
     for (const account of ['hr-head', 'governor', 'secretary', 'centre-head', 'chief-auditor', 'member'] as const) {
       const program = await as(account)
       let opened = 0
-      for (const {path} of lists) {
+      for (const {path, parameters} of lists) {
         const {status} = await program.get(path)
         t.true([200, 403, 404].includes(status), `${path} for ${account}`)
         if (status !== 200) continue
         const pages = await readAllPages(program, path)
         t.notRegex(JSON.stringify(pages), secret, path)
+        t.notRegex((await program.get(`${path}?columns=${listCellNames(parameters) ?? ''}`)).text, secret, path)
         for (const id of paths[`${path}/{id}`]?.get ? idsOf(pages).slice(0, 12) : []) {
           const record = await program.get(`${path}/${id}`)
           t.deepEqual([record.status, secret.exec(record.text)?.[0]], [200, undefined], `${path}/${id} for ${account}`)

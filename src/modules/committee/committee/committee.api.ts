@@ -42,6 +42,7 @@ export const listCommittees = listOperation({
     closed: input.boolean.optional().describe('Lists the closed committees in place of the others.'),
   },
   choices: {kind: () => committeeKinds.map((value) => ({value, label: committeeKindName(value, 'en')}))},
+  columns: {cells: ['members', 'vacancies', 'termEndsOn']},
   item,
   async open(request) {
     const {q = '', kind = '', closed} = request.query

@@ -5,7 +5,7 @@ import {orNotFound} from '#lib'
 import {type ApiRequest, input, listOperation, openDeclaredList, output, readOperation} from '#services/api'
 import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
 import type {AgendaItemState, MeetingState} from '../tables.ts'
-import {committeeParameter, dateCursorParameter, keyByLabels, loadCommitteeChoices} from './api-query.ts'
+import {committeeParameter, dateCursorParameter, loadCommitteeChoices} from './api-query.ts'
 import {meetingList} from './meeting.list.ts'
 import {type MeetingListRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingsPath, meetingTones} from './meeting.ts'
@@ -115,14 +115,14 @@ const listMeetings = listOperation({
   },
   choices: {committee: loadCommitteeChoices},
   cursors: ['before'],
-  columns: {sort: ['number', ...countColumns], count: countColumns, dates: ['heldOn']},
+  columns: {sort: ['number', ...countColumns], count: countColumns, dates: ['heldOn'], cells: ['members']},
   item: meetingItem,
   async open(request) {
     const list = await openDeclaredList(meetingList, request)
     const {t} = request
     return {
       ...list,
-      source: keyByLabels(list.source),
+
       present: (rows: readonly MeetingListRow[]) => ({items: rows.map((row) => presentMeetingItem(row, t))}),
     }
   },

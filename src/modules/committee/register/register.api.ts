@@ -5,7 +5,7 @@ import {notFound, orNotFound} from '#lib'
 import {type ApiRequest, input, listOperation, openDeclaredList, output, readOperation} from '#services/api'
 import {findVisibleAgendaItem} from '../agenda/agenda-item.store.ts'
 import {agendaItemKinds, agendaItemPath} from '../agenda/agenda-item.ts'
-import {committeeParameter, dateCursorParameter, keyByLabels, loadCommitteeChoices} from '../meeting/api-query.ts'
+import {committeeParameter, dateCursorParameter, loadCommitteeChoices} from '../meeting/api-query.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {listResolutionTasks, resolutions} from '../resolution/resolution.store.ts'
 import {resolutionPath, resolutionSubject} from '../resolution/resolution.ts'
@@ -105,14 +105,19 @@ const listResolutions = listOperation({
   },
   choices: {committee: loadCommitteeChoices},
   cursors: ['after'],
-  columns: {sort: ['title', 'meeting', ...countColumns], count: countColumns, dates: ['resolvedOn']},
+  columns: {
+    sort: ['title', 'meeting', ...countColumns],
+    count: countColumns,
+    dates: ['resolvedOn'],
+    cells: ['kind', 'outcome', 'votesFor', 'votesAgainst', 'abstained'],
+  },
   item: resolutionItem,
   async open(request) {
     const list = await openDeclaredList(resolutionList, request)
     const {t} = request
     return {
       ...list,
-      source: keyByLabels(list.source),
+
       present: (rows: readonly ResolutionRow[]) => ({items: rows.map((row) => presentResolutionItem(row, t))}),
     }
   },

@@ -3,10 +3,10 @@
 import {can, canSome} from '#core'
 import {agencyColumn, findDepartedOfficialIds, type UnitDirectory, unitDirectory} from '#modules/personnel'
 import {
+  ageInDays,
   buildUncountedListExportEvent,
   defineList,
   type ListColumn,
-  type ListQuery,
   type ListRequest,
   notApplicable,
   translatedCodes,
@@ -84,12 +84,9 @@ function buildColumns(directory: UnitDirectory, {today, t}: ListRequest): ListCo
     {
       name: 'daysOverdue',
       label: t('resolutions.tasks.daysOverdue'),
-      kind: 'number',
+      ...ageInDays,
       value: (row) => (row.dueOn && isOverdue(row) ? daysBetween(row.dueOn, today) : notApplicable),
       notApplicableLabel: t('resolutions.tasks.notOverdue'),
-      sortOnly: true,
-      averagedOnly: true,
-      bands: [31, 91, 181, 366],
     },
   ]
 }
@@ -104,7 +101,7 @@ export const resolutionTaskList = defineList<Row>({
   exports: true,
   area: 'committees',
   coverage: {wholeFor: ['committee-secretary'], note: 'list.covers.committees'},
-  liftedDefaults: {show: ['doneOn', 'timeliness']},
+  liftedDefaults: {show: ['state', 'doneOn', 'timeliness']},
   recordsBegin: createStartDateFinder(earliestMeetingDatesSource),
   reports: [
     {
@@ -120,8 +117,7 @@ export const resolutionTaskList = defineList<Row>({
   ],
   async open(request) {
     const {deps, ability, query, purpose, today, t} = request
-    const implied: ListQuery = query['is.state'] === 'done' && !query.show ? {show: 'all'} : {}
-    const {show = 'open'} = readFilters({...query, ...implied}, {show: choiceFilter(scopes)})
+    const {show = 'open'} = readFilters(query, {show: choiceFilter(scopes)})
     const link = (label: string, parameters: Record<string, string>) => ({
       label: t(label),
       href: withQuery(resolutionTasksPath, parameters),
@@ -130,7 +126,6 @@ export const resolutionTaskList = defineList<Row>({
     return {
       columns: buildColumns(await unitDirectory(deps.db), request),
       shown: ['what', 'matter', 'who', 'committee', 'dueOn', 'state'],
-      implied,
       readAll: () => listVisibleResolutionTasks(deps.db, ability, show),
       async withDetails(rows) {
         const officialIds = rows.flatMap((row) => row.ownerOfficialId ?? [])

@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {type Translate, translator} from '#core'
 import {type ApiRequest, input, listOperation, openDeclaredList, output} from '#services/api'
-import type {ListColumn} from '#services/lists'
+
 import {fiscalYearOf} from '#thai'
 import {matterNatures, matterOutcomes, matterStates, mattersPath} from '../matter/matter.ts'
 import {loadCentreOptionLists} from '../option-lists.ts'
@@ -70,11 +70,6 @@ const officeChoices = (name: 'district' | 'topic' | 'channel') => async (request
   return isStored ? [...listed, {value, label: value}] : listed
 }
 
-/** Programs get the label of a state as the key of its count. */
-function keyByLabel<Row>({valueLabel = String, order = [], ...column}: ListColumn<Row>): ListColumn<Row> {
-  return {...column, value: (row) => valueLabel(String(column.value(row))), order: order.map((key) => valueLabel(key))}
-}
-
 const countColumns = ['receivedOn', 'topic', 'district', 'state']
 
 export const listMatters = listOperation({
@@ -106,13 +101,18 @@ export const listMatters = listOperation({
     channel: officeChoices('channel'),
   },
   cursors: ['before'],
-  columns: {sort: ['title', 'number', ...countColumns], count: countColumns, dates: ['receivedOn']},
+  columns: {
+    sort: ['title', 'number', ...countColumns],
+    count: countColumns,
+    dates: ['receivedOn'],
+    cells: ['channel', 'nature', 'importance', 'agency', 'closedOn', 'daysOpen', 'daysToClose'],
+  },
   item: matterItem,
   async open(request) {
     const {source} = await openDeclaredList(matterList, request)
     const {before = ''} = request.query
     return {
-      source: {...source, columns: source.columns.map((it) => (it.name === 'state' ? keyByLabel(it) : it))},
+      source,
       async readPage() {
         const page = await source.readPage?.({before}, matterPageSize)
         return page ? {total: null, ...page} : null

@@ -1,6 +1,7 @@
 // The items of all yearly duties, and those of them that are late or have no owner.
 import {can, canSome} from '#core'
 import {
+  ageInDays,
   defineList,
   fiscalYearColumn,
   type ListColumn,
@@ -48,11 +49,8 @@ function buildColumns({today, t}: ListRequest): ListColumn<DutyItemSummary>[] {
     {
       name: 'daysOverdue',
       label: t('dutyItem.daysOverdue'),
-      kind: 'number',
+      ...ageInDays,
       value: (item) => (isDutyItemOverdue(item, today) ? daysBetween(item.dueOn, today) : notApplicable),
-      sortOnly: true,
-      averagedOnly: true,
-      bands: [31, 91, 181, 366],
     },
     {...named('evidence'), kind: 'number', value: (item) => Number(item.evidence)},
   ]

@@ -165,7 +165,11 @@ const listAgreements = listOperation({
   query,
   choices: {framework: () => frameworks.map((value) => ({value, label: frameworkName(value, 'en')}))},
   cursors: ['after'],
-  columns: {sort: ['name', 'unit', 'framework', 'state', 'signedOn', 'score'], count: ['unit', 'state']},
+  columns: {
+    sort: ['name', 'unit', 'framework', 'state', 'signedOn', 'score'],
+    count: ['unit', 'state'],
+    cells: ['agency', 'level', 'scale'],
+  },
   item,
   more: {
     waiting: waitingReports.describe(`The reports of any year that are overdue or wait for HR. ${onlyUnfiltered}`),

@@ -1,14 +1,7 @@
 // The contracts of government employees by their last day, and whether their renewal is under way.
 import {canSome} from '#core'
 import {pluckIds} from '#lib'
-import {
-  defineList,
-  type ListColumn,
-  type ListQuery,
-  type ListRequest,
-  listFilteredColumnNames,
-  notApplicable,
-} from '#services/lists'
+import {defineList, type ListColumn, type ListQuery, type ListRequest, notApplicable} from '#services/lists'
 import {type Day, daysBetween, fullName} from '#thai'
 import {withQuery} from '#web'
 import {decodeDateCursor, encodeDateCursor} from '../date-cursor.ts'
@@ -93,6 +86,7 @@ export const contractList = defineList<Row>({
   area: 'people',
   offers: (ability) => canReadRosterColumn(ability, 'service'),
   coverage: personnelCoverage,
+  liftedDefaults: {tab: 'dates'},
   reports: [
     {
       title: 'personnel.contract.report',
@@ -103,10 +97,7 @@ export const contractList = defineList<Row>({
   async open(request) {
     const {deps, ability, query, today, purpose, t} = request
     const {db} = deps
-    // A filter by date replaces the default of six months.
-    const isDated = listFilteredColumnNames(query).some((name) => name === 'endsOn' || name === 'startsOn')
-    const implied: ListQuery = isDated && !query.tab ? {tab: 'all'} : {}
-    const {tab, unit} = readContractFilter({...query, ...implied})
+    const {tab, unit} = readContractFilter(query)
     const directory = await unitDirectory(db)
     const question: ContractQuery = {
       units: unit === '' ? null : listUnitAndSubunitIds(directory, unit),
@@ -141,7 +132,6 @@ export const contractList = defineList<Row>({
         return columnNames.some((name) => detailedColumns.includes(name)) ? withDetails(rows) : rows
       },
       withDetails,
-      implied,
       shown: ['name', 'positionTitle', 'agency', 'number', 'endsOn', 'order'],
       href: ({id}) => officialPath(id),
       rowActions: ({id, order}) => [

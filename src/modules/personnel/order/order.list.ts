@@ -73,10 +73,8 @@ function formatNames({names = [], people = 0}: ListedOrder, t: Translate) {
   return people > names.length ? t('order.list.moreNames', {names: listed, count: people - names.length}) : listed
 }
 
-function buildColumns({t, purpose}: ListRequest): ListColumn<ListedOrder>[] {
+function buildColumns(t: Translate): ListColumn<ListedOrder>[] {
   const kinds = translatedCodes(orderFilterChoices.kind, 'order.kind', t)
-  const kindLabel = (kind: string) => (kind === reinstatement ? formatOrderKind(kind, true, t) : kinds.valueLabel(kind))
-  const kindOf = (row: ListedOrder) => (row.isReinstatement ? reinstatement : row.kind)
   return [
     {
       name: 'number',
@@ -91,8 +89,8 @@ function buildColumns({t, purpose}: ListRequest): ListColumn<ListedOrder>[] {
     {
       name: 'kind',
       label: t('order.kindTitle'),
-      // The API has promised the words as the keys of its counts.
-      ...(purpose === 'api' ? {value: (row) => kindLabel(kindOf(row))} : {value: kindOf, valueLabel: kindLabel}),
+      value: (row) => (row.isReinstatement ? reinstatement : row.kind),
+      valueLabel: (kind) => (kind === reinstatement ? formatOrderKind(kind, true, t) : kinds.valueLabel(kind)),
       isSelfExplanatory: true,
     },
     {name: 'issuer', label: t('order.issuer'), value: (row) => row.issuer, under: 'subject'},
@@ -178,7 +176,7 @@ export const orderList = defineList<ListedOrder>({
     const {deps, ability, query, t} = request
     const {db} = deps
     const filter = readOrderFilter(query)
-    const columns = buildColumns(request)
+    const columns = buildColumns(t)
     const isFiltered = [filter.text, filter.year, filter.officialId, ...Object.values(filter.only)].some(Boolean)
     const mayDraft = canSome(ability, 'draft', 'Order')
     async function readRows({after}: ListQuery, limit: number) {

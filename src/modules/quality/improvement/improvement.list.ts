@@ -1,6 +1,6 @@
 // The improvement actions that assessments recommended, by due date.
 import {canSome} from '#core'
-import {defineList, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import {ageInDays, defineList, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
 import {daysBetween} from '#thai'
 import {choiceFilter, readFilters} from '#web/fields'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
@@ -86,12 +86,9 @@ export const improvementList = defineList<ImprovementActionTable>({
         {
           name: 'daysOverdue',
           label: t('improvement.fact.daysOverdue'),
-          kind: 'number',
+          ...ageInDays,
           value: (row) =>
             row.dueOn && isImprovementOverdue(row, today) ? daysBetween(row.dueOn, today) : notApplicable,
-          sortOnly: true,
-          averagedOnly: true,
-          bands: [31, 91, 181, 366],
         },
         day('doneOn', (row) => row.doneOn ?? notApplicable),
         day('closedOn', (row) => row.closedOn ?? notApplicable),

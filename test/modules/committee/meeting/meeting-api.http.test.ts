@@ -87,8 +87,8 @@ test('a program lists the meetings of the page in its order, and only those that
     })),
   )
   t.like((await program.get('/meetings?countBy=state')).json().counts.lines, [
-    {keys: ['เตรียมการ']},
-    {keys: ['ประชุมแล้ว']},
+    {keys: ['draft'], label: 'เตรียมการ'},
+    {keys: ['ended'], label: 'ประชุมแล้ว'},
   ])
   t.like((await program.get('/meetings?committee=คณะทำงานอื่น')).json(), {
     total: 1,

@@ -25,8 +25,8 @@ test('a program lists the matters of the page in its order, and filters by a lab
   const onPage = pluckIds((await officer.getJson(list)).json().items).map((id) => ({id}))
   t.like(pages, {length: 2, 0: {items: onPage}, 1: {items: [{id: old.id}]}})
   t.like((await program.get(`${list}?countBy=state`)).json().counts.lines, [
-    {keys: ['รอคัดกรอง'], count: matterPageSize},
-    {keys: ['ศูนย์ดำเนินการ'], count: 1},
+    {keys: ['state.new'], label: 'รอคัดกรอง', count: matterPageSize},
+    {keys: ['state.ours'], label: 'ศูนย์ดำเนินการ', count: 1},
   ])
   const label = translator('en')('matter.state.ours')
   for (const query of ['topic=หัวข้อที่เลิกใช้', 'district=-', 'state=ours', `state=${label}`, 'q=1/2570'])

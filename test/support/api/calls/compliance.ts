@@ -5,7 +5,7 @@ export const callCompliance: ApiCalls = async ({t, deps, as}) => {
   const hr = await as('hr-head')
   const [breach] = (await hr.getComplianceResults({outcome: 'breached', progress: 'open'})).items
   const result = await hr.getComplianceResultsById(breach.id)
-  t.like(result, breach)
+  t.like({...result, cells: []}, breach)
   t.truthy(result.remedy)
 
   const {items: rules, total} = await hr.getComplianceRules()

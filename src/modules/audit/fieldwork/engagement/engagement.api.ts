@@ -42,7 +42,14 @@ const listEngagementsOperation = listOperation({
     state: input.choice(engagementStates, 'engagement.state').optional().describe('The stage.'),
     auditor: input.id.optional().describe('An official who is on the team.'),
   },
-  columns: {sort: ['title', 'number', 'agency', 'state', 'steppedOn'], count: ['agency', 'state']},
+  columns: {
+    sort: ['title', 'number', 'agency', 'state', 'steppedOn'],
+    count: ['agency', 'state'],
+    cells: [
+      ...['origin', 'lead', 'plannedDays', 'actualDays', 'scheduledFrom', 'scheduledTo', 'reportDueOn', 'closedOn'],
+      ...['lateStep', 'daysLate', 'daysOfFieldwork', 'daysToDraft', 'daysToReport', 'daysToDecision'],
+    ],
+  },
   item: head
     .extend({steppedOn: date.nullable().describe('The day of its latest step; null while it is only planned.')})
     .meta({id: 'EngagementItem'}),

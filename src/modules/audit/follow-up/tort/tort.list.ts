@@ -3,6 +3,7 @@
 import {canSome} from '#core'
 import {unitColumn, unitDirectory} from '#modules/personnel'
 import {
+  ageInDays,
   buildListExportEvent,
   defineList,
   type ListColumn,
@@ -92,12 +93,9 @@ async function buildColumns({deps, today, t}: ListRequest): Promise<ListColumn<T
     {
       name: 'daysOverdue',
       label: t('followUp.column.daysOverdue'),
-      kind: 'number',
+      ...ageInDays,
       value: ({due}) => (due && due.on < today ? daysBetween(due.on, today) : notApplicable),
       notApplicableLabel: t('followUp.board.notOverdue'),
-      sortOnly: true,
-      averagedOnly: true,
-      bands: [31, 91, 181, 366],
     },
   ]
 }

@@ -1,6 +1,6 @@
 // The columns of the lists of complaints and disciplinary cases. None of them describes a complainant.
 import {agencyColumn, officeIdOnDate, type UnitDirectory} from '#modules/personnel'
-import {type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import {ageInDays, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
 import {daysBetween} from '#thai'
 import type {PageViewerContext} from '#web'
 import {docketStateBadge} from '../docket.page.ts'
@@ -67,11 +67,8 @@ export function buildDocketColumns(directory: UnitDirectory, {today, t}: PageVie
     {
       name: 'daysOpen',
       label: t('dockets.list.daysOpen'),
-      kind: 'number',
+      ...ageInDays,
       value: (row) => daysBetween(row.receivedOn, row.closedOn ?? today),
-      sortOnly: true,
-      averagedOnly: true,
-      bands: [31, 91, 181, 366],
     },
   ]
 }

@@ -2,17 +2,8 @@
 import {z} from 'zod'
 import {invalid, invalidField} from '#lib'
 import {type ApiRequest, input, listOperation, output} from '#services/api'
-import {
-  arrangeListRows,
-  buildListRequest,
-  hiddenValue,
-  type ListColumn,
-  listFilteredColumnNames,
-  readCellData,
-  toPlainNumber,
-} from '#services/lists'
-import {formatBaht, formatDay} from '#thai'
-import {type PageViewerContext, withQuery} from '#web'
+import {arrangeListRows, buildListRequest, listFilteredColumnNames} from '#services/lists'
+import {withQuery} from '#web'
 import {educationLevels} from '../../entry/education.ts'
 import {levelsByPositionType, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {describeAbsence, listRosterColumns, noLevel} from '../../roster/roster.columns.ts'
@@ -21,7 +12,7 @@ import type {StaffRow} from '../../roster/roster.read.ts'
 import {buildRosterSource, listRosterNotes, readIndexedStaffPage} from '../../roster/roster.source.ts'
 import {canListOfficials} from '../../roster/roster.ts'
 import {loadUnitChoices} from '../../unit/unit-choices.ts'
-import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
+import {unitDirectory} from '../../unit/unit-directory.ts'
 import {asOfDatesToQueryParams, parseAsOfDateParams} from '../moment/moment.page.ts'
 import {formatPositionLevel, officialPath, officialsPath, personnelTypes} from '../official.ts'
 import {allStatusesFilterValue, inServiceStatusFilterValue, officialStatuses} from '../official-status.ts'
@@ -113,14 +104,12 @@ const query = {
     .describe('Without it, former officials are included.'),
   asOf: input.date.optional().describe('The register as of this day.'),
   knownOn: input.date.optional().describe('As far as it was recorded on this past day.'),
-  columns: input.commaList(input.choice(extraColumns)).optional().describe('Further values to give in `cells`.'),
+
   ...Object.fromEntries(Object.entries(rosterFilters).map(([name, [, schema]]) => [name, schema])),
   agency: input.id.optional().describe('An agency.'),
   after: input.cursor((after) => parseOfficialListCursor({after}).from),
   before: input.cursor((after) => parseOfficialListCursor({after}).from),
 }
-
-const column = z.object({name: text.describe('Its name, as `columns` takes it.'), label: text.describe('Its heading.')})
 
 const item = z
   .object({
@@ -139,25 +128,15 @@ const item = z
       .describe('The kind of employment, as `kind` takes it; null if not known for the day.'),
     status: text.nullable().describe('At work, away or gone, as `status` takes it; null if not known for the day.'),
     absence: text.describe('The status, or nothing for those at work.'),
-    cells: z
-      .array(
-        column.extend({
-          text: text.describe('The value, in words.'),
-          value: z.union([text, z.number()]).nullable().describe('The value; null if it is unrecorded or restricted.'),
-          isRestricted: z.boolean().describe('The reader may not see it.'),
-        }),
-      )
-      .describe('Its values in `columns`.'),
   })
   .meta({id: 'OfficialItem'})
 
 /**
- * Requires that the reader may read the columns that are asked for or filtered by.
+ * Requires that the reader may read the columns that are filtered by.
  * @throws Refusal invalid
  */
 function requireReadableColumns({query: sent}: ApiRequest<typeof query>, columns: readonly {name: string}[]): void {
   const used = [
-    ...(sent.columns ?? []).map((name) => ['columns', name] as const),
     ...Object.entries(rosterFilters).flatMap(([field, [name]]) => (field in sent ? [[field, name] as const] : [])),
     ...('changedSince' in sent && sent.knownOn ? [['knownOn', null] as const] : []),
   ]
@@ -178,31 +157,6 @@ function requireForwardRanges(sent: Record<string, unknown>): void {
   if (problems.length > 0) throw invalid(problems)
 }
 
-function buildCell(
-  column: ListColumn<StaffRow>,
-  row: StaffRow,
-  directory: UnitDirectory,
-  {lang, t}: PageViewerContext,
-) {
-  const {name, label, kind} = column
-  const stored = column.value(row)
-  const data = name === 'unit' ? directory.get(row.unitId ?? '')?.name : readCellData(column, row)
-  if (stored === null || typeof stored === 'symbol') {
-    const isRestricted = stored === hiddenValue
-    return {
-      name,
-      label,
-      text: isRestricted ? t('list.hiddenValue') : (column.unrecordedLabel ?? ''),
-      value: null,
-      isRestricted,
-    }
-  }
-  const text =
-    kind === 'money' ? formatBaht(Number(stored)) : kind === 'day' ? formatDay(`${stored}`, lang, 'short') : `${data}`
-  const value = typeof stored === 'number' ? toPlainNumber(column, stored) : column.text ? text : stored
-  return {name, label, text, value, isRestricted: false}
-}
-
 async function openStaffList(apiRequest: ApiRequest<typeof query>) {
   const {ctx, deps, ability, today, lang, t} = apiRequest
   const sent = Object.fromEntries(Object.entries(apiRequest.query).map(([name, value]) => [name, String(value)]))
@@ -210,7 +164,13 @@ async function openStaffList(apiRequest: ApiRequest<typeof query>) {
   const {moment} = parseAsOfDateParams(sent, today)
   const directory = await unitDirectory(deps.db, moment?.asOf)
   const hasRoster = canListOfficials(ability) && !moment?.knownOn
-  const columns = hasRoster ? listRosterColumns(ability, directory, {lang, isExport: false, withFiles: true}) : []
+  const columns = (
+    hasRoster ? listRosterColumns(ability, directory, {lang, isExport: false, withFiles: true}) : []
+  ).map(
+    // An item's `unit` already has the name together with its office.
+    (column) =>
+      column.name === 'unit' ? {...column, valueLabel: (id: string) => directory.get(id)?.name ?? id} : column,
+  )
   const selections = Object.entries(columnParameters).flatMap(([name, parameter]) =>
     sent[name] ? [[parameter, sent[name] === unrecorded ? '(none)' : sent[name]] as const] : [],
   )
@@ -239,14 +199,12 @@ async function openStaffList(apiRequest: ApiRequest<typeof query>) {
     return (await arrangeListRows({columns, readAll: () => readRoster(used)}, filters, '', request)).rows
   }
 
-  async function present(listed: readonly StaffRow[]) {
-    const names = sent.columns
-      ? [...new Set([...sent.columns.split(','), ...used.filter((name) => name !== 'status')])]
+  const listCellColumns = () =>
+    sent.columns
+      ? [...sent.columns.split(','), ...used.filter((name) => name !== 'status')]
       : used.filter((name) => !usualColumns.includes(name))
-    const heads = names.flatMap((name) => columns.find((column) => column.name === name) ?? [])
-    const rows = await source.withDetails(listed, names)
-    const columnNames = [...names, ...used]
-    await source.recordRead({rows, columnNames})
+
+  async function present(rows: readonly StaffRow[]) {
     const dates = withQuery('', asOfDatesToQueryParams(moment))
     return {
       items: rows.map((row) => ({
@@ -261,16 +219,21 @@ async function openStaffList(apiRequest: ApiRequest<typeof query>) {
         personnelType: row.personnelType,
         status: row.status,
         absence: describeAbsence(row, t),
-        cells: heads.map((column) => buildCell(column, row, directory, request)),
       })),
-      columns: heads.map(({name, label}) => ({name, label})),
-      notes: await listRosterNotes(request, filter, columnNames),
+      notes: await listRosterNotes(request, filter, [...listCellColumns(), ...used]),
       previous,
     }
   }
 
   const isPaged = !hasRoster || (isIndexed && selections.length === 0 && !sent.columns)
-  return {source: {columns, readAll}, readPage: async () => (isPaged ? readPage() : null), present}
+  const recordRead: typeof source.recordRead = ({rows, columnNames}) =>
+    source.recordRead({rows, columnNames: [...columnNames, ...used]})
+  return {
+    source: {columns, readAll, withDetails: source.withDetails, recordRead},
+    readPage: async () => (isPaged ? readPage() : null),
+    listCellColumns,
+    present,
+  }
 }
 
 export const listOfficials = listOperation({
@@ -284,10 +247,10 @@ export const listOfficials = listOperation({
     sort: [...countColumns, 'positionNumber', 'birthDate', 'retiresOn', 'salary'],
     count: countColumns,
     dates: ['birthDate', 'enteredOn', 'positionSince', 'levelSince', 'retiresOn', 'lastTrainedOn'],
+    cells: extraColumns,
   },
   item,
   more: {
-    columns: z.array(column).describe('The further columns: those of `columns`, and those sorted or filtered by.'),
     notes: z.array(text).describe('Remarks on how the further columns are calculated, and on who is missing.'),
     previous: output.href.nullable().describe('The path of the page before, in the order of names; else null.'),
   },

@@ -72,7 +72,12 @@ export const listOrdersOperation = listOperation({
     after: input.cursor(decodeKeysetCursor),
   },
   cursors: ['after'],
-  columns: {sort: ['subject', 'number', 'people', ...countColumns], count: countColumns, dates: ['effectiveOn']},
+  columns: {
+    sort: ['subject', 'number', 'people', ...countColumns],
+    count: countColumns,
+    dates: ['effectiveOn'],
+    cells: ['signedByName', 'signedByPost'],
+  },
   item: orderItem,
   changes: {
     permissions: ['Order'],

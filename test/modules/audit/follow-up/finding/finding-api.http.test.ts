@@ -64,7 +64,7 @@ test('the list has the rows of the board, over all its pages and for each filter
     tort: {next: 'report'},
   })
   const [line] = (await programs.unit.get(`${findings}?severity=ต่ำ&countBy=state`)).json().counts.lines
-  t.like(line, {keys: ['แจ้งหน่วยรับตรวจแล้ว'], count: 1})
+  t.like(line, {keys: ['issued'], label: 'แจ้งหน่วยรับตรวจแล้ว', count: 1})
   t.deepEqual(pluckIds((await programs.unit.get(line.href)).json().items), [external])
   for (const query of ['severity=ไม่มี', 'category=ไม่มี', `agency=${newId()}`, 'after=1'])
     t.deepEqual(Object.keys((await programs.unit.get(`${findings}?${query}`)).json().error.fields), [
@@ -84,7 +84,14 @@ test('an agency reads only what was issued to it, without the severity, the tort
   t.deepEqual(await statuses(`${findings}/${draft}`), [200, 404, 404, 404])
   t.deepEqual(await statuses(`${findings}?state=all`), [200, 200, 200, 403])
   t.deepEqual(await statuses(`${findings}?severity=ไม่มี`), [422, 422, 422, 403])
-  for (const query of ['severity=สูง', 'order=severity', 'sort=severity', 'countBy=category', 'is.severity=สูง'])
+  for (const query of [
+    'severity=สูง',
+    'order=severity',
+    'sort=severity',
+    'countBy=category',
+    'is.severity=สูง',
+    'columns=repeat',
+  ])
     t.deepEqual((await statuses(`${findings}?${query}`)).slice(0, 2), [200, 422], query)
 
   const list = async (program: ApiClient) => (await program.get(`${findings}?changedSince=2000-01-01`)).json()

@@ -4,7 +4,7 @@ import {z} from 'zod'
 import {canSome, translator, visible} from '#core'
 import {invalid} from '#lib'
 import {type ApiRequest, apiPageSize, input, listOperation, output} from '#services/api'
-import {type ListColumn, readCellData} from '#services/lists'
+
 import {agenciesById, listAuditableAgencies} from '../../../agencies.ts'
 import {loadOwnAuditUnitId} from '../../../load-own-unit.ts'
 import {agencyFindingPath} from '../../auditee/notice.ts'
@@ -118,7 +118,7 @@ async function presentItems({deps: {db}, t}: ApiRequest, reader: FindingsReader,
   })
 }
 
-const columnsHiddenFromAgency = ['severity', 'category']
+const columnsHiddenFromAgency = ['severity', 'category', 'repeat']
 
 /** @throws Refusal invalid if the filter would reveal a column that an agency does not see */
 function requireAgencyFilter(filter: BoardFilter): void {
@@ -131,20 +131,12 @@ function requireAgencyFilter(filter: BoardFilter): void {
   if (problems.length > 0) throw invalid(problems)
 }
 
-/** Programs count and select by a state's label, where the page uses its code. */
-function withStateKeysInWords<Row>(column: ListColumn<Row>): ListColumn<Row> {
-  const {valueLabel, order = [], ...rest} = column
-  if (column.name !== 'state' || !valueLabel) return column
-  return {...rest, value: (row) => readCellData(column, row), order: order.map(valueLabel)}
-}
-
 async function openFindings(request: ApiRequest<typeof query>) {
   const {db} = request.deps
   const reader = await requireFindingsReader(request)
   const {today, units, permitted} = reader
   const filter = readBoardFilter({...('changedSince' in request.query && {state: 'all'}), ...request.query})
-  const declared = await buildFindingsListSource(request, units, filter)
-  const source = {...declared, columns: declared.columns.map(withStateKeysInWords)}
+  const source = await buildFindingsListSource(request, units, filter)
   const readRows = (ids?: string[]) => listBoardFindingsAmong(db, {permitted, ids}, filter, today)
   const present = async (rows: readonly FindingsBoardRow[]) => ({items: await presentItems(request, reader, rows)})
 
@@ -196,7 +188,12 @@ export const listFindings = listOperation<FindingsBoardRow, typeof item, typeof 
     category: loadOfficeWords(({deps, today}) => listCurrentAndUsedCategories(deps.db, today)),
   },
   cursors: ['after'],
-  columns: {sort: ['title', ...countColumns, 'outstanding'], count: countColumns, dates: ['issuedOn', 'dueOn']},
+  columns: {
+    sort: ['title', ...countColumns, 'outstanding'],
+    count: countColumns,
+    dates: ['issuedOn', 'dueOn'],
+    cells: ['daysOpen', 'daysOverdue', 'daysToClose', 'repeat'],
+  },
   item,
   changes: {
     permissions: ['Finding', 'TortCase'],

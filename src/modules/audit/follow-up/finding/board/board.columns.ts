@@ -1,7 +1,7 @@
 // The columns of the list of findings.
 import {type Reader, translateGlossaryTermsToEnglish} from '#core'
 import {unitColumn, unitDirectory} from '#modules/personnel'
-import {type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import {ageInDays, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
 import {daysBetween} from '#thai'
 import type {PageViewerContext} from '#web'
 import {calculateFindingBalance} from '../balance.ts'
@@ -125,29 +125,20 @@ export async function buildFindingColumns(
     ...inEnglish('category', (row) => row.category),
     {
       ...named('daysOpen'),
-      kind: 'number',
+      ...ageInDays,
       value: (row) => row.issuedOn && daysBetween(row.issuedOn, row.closedOn ?? today),
-      sortOnly: true,
-      averagedOnly: true,
-      bands: [31, 91, 181, 366],
     },
     {
       ...named('daysOverdue'),
-      kind: 'number',
+      ...ageInDays,
       value: (row) =>
         row.dueOn && row.dueOn < today && awaitsCorrectiveAction(row) ? daysBetween(row.dueOn, today) : notApplicable,
       notApplicableLabel: t('followUp.board.notOverdue'),
-      sortOnly: true,
-      averagedOnly: true,
-      bands: [31, 91, 181, 366],
     },
     {
       ...named('daysToClose'),
-      kind: 'number',
+      ...ageInDays,
       value: ({issuedOn, closedOn}) => (closedOn ? issuedOn && daysBetween(issuedOn, closedOn) : notApplicable),
-      sortOnly: true,
-      averagedOnly: true,
-      bands: [31, 91, 181, 366],
     },
     {...named('repeat'), value: (row) => row.repeat ?? null, ...translatedCodes(repeatKinds, 'followUp.repeat', t)},
     text('repeatOf', (row) => row.repeatOf ?? notApplicable),

@@ -1,7 +1,7 @@
 // The list of the province's findings, the most urgent first.
 
 import {can, canSome} from '#core'
-import {defineList, type ListFilter, type ListQuery, type ListRequest, listFilteredColumnNames} from '#services/lists'
+import {defineList, type ListFilter, type ListQuery, type ListRequest} from '#services/lists'
 import {createStartDateFinder} from '#services/settings'
 import {formatWithCommas} from '#thai'
 import {buildTranslatedOptions, toUntranslatedOptions} from '#web'
@@ -106,12 +106,6 @@ async function loadPageParts(request: ListRequest, units: string[], filter: Boar
   }
 }
 
-/** Whether an address filters or counts by something that only closed findings have. */
-const asksAboutClosure = (query: ListQuery): boolean =>
-  [...listFilteredColumnNames(query), query.countBy, query.measure].some((name) =>
-    /closedOn|daysToClose/.test(name ?? ''),
-  )
-
 /** Whether an address shows a table of money. A table by one dimension has the money owed unless it has a measure. */
 const addsUpMoney = ({countBy, measure}: ListQuery): boolean =>
   Boolean(countBy) &&
@@ -125,6 +119,7 @@ export const findingList = defineList<ListedFinding>({
   exports: {job: exportFindingsJob},
   view: 'audit/follow-up/board',
   area: 'audit',
+  liftedDefaults: {state: ['closedOn', 'daysToClose']},
   recordsBegin: createStartDateFinder(earliestAuditDatesSource),
   reports: [
     {title: 'followUp.reports.openByAge', query: {countBy: 'agency,daysOpen:band'}, keywords: 'ค้าง อายุ aging'},
@@ -174,8 +169,7 @@ export const findingList = defineList<ListedFinding>({
     const {deps, ability, query, today, purpose, t} = request
     const units = await listInspectableAuditUnitIds(deps.db, ability)
     const {id: unitId} = await requireOwnAuditUnit(deps.db, ability, 'inspect', 'Finding')
-    const needsClosed = !query.state && asksAboutClosure(query)
-    const filter = readBoardFilter(needsClosed ? {...query, state: 'all'} : query)
+    const filter = readBoardFilter(query)
     // The import of findings reads the workbook of rows, which must therefore end with its last row.
     const needsNotes = (filter.state === 'all' || filter.state === 'closed') && (purpose !== 'export' || query.countBy)
     const withTexts = purpose === 'export' || Object.keys(query).some((name) => /^(columns|show\.)/.test(name))
@@ -189,7 +183,7 @@ export const findingList = defineList<ListedFinding>({
       }),
       shown: ['title', 'from', 'letter', 'category', 'agency', 'severity', 'issuedOn', 'dueOn', 'state'],
       href: ({id}) => findingPath(id),
-      ...(needsClosed && {implied: {state: 'all'}}),
+
       notes: [
         ...(addsUpMoney(query) ? [t('followUp.board.overlapsTorts')] : []),
         ...(needsNotes
