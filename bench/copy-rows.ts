@@ -57,3 +57,24 @@ export async function copyOfficials(deps: Deps, count: number): Promise<void> {
   const result = {id: copiedRowIdSql('R'), subject_id: copiedRowIdSql('C')}
   await copyRows(deps, 'rule_result', count, result, sql`subject = 'official' and ${others}`)
 }
+
+/** Adds officials with their positions, histories and leave, and a fifth as many findings. */
+export async function enlargeOffice(deps: Deps, count: number): Promise<void> {
+  await copyOfficials(deps, count)
+  await copyRows(deps, 'position', count, {id: copiedRowIdSql('P'), number: sql`100000 + nth`}, sql`1 = 1`)
+  await sql`update official set position_id = concat('P', substr(id, 2)) where id like 'C%'`.execute(deps.db)
+  const copyToOfficials = (table: string, letter: string, own: OwnColumns, where: RawBuilder<unknown>) =>
+    copyRows(deps, table, count, {id: copiedRowIdSql(letter), official_id: copiedRowIdSql('C'), ...own}, where)
+  const current = sql`superseded_at is null and pending = 0 and official_id not like 'C%'`
+  const unit = sql`(select unit_id from official where id = ${copiedRowIdSql('C')})`
+  for (const [letter, from] of Object.entries({G: '2015-10-01', H: '2023-10-01'})) {
+    const posting = {valid_from: sql.lit(from), unit_id: unit, position_id: copiedRowIdSql('P')}
+    await copyToOfficials('official_posting', letter, posting, current)
+  }
+  await copyToOfficials('official_status', 'S', {}, sql`${current} and valid_from is null`)
+  await copyToOfficials('official_salary', 'S', {}, current)
+  for (const [letter, from] of Object.entries({J: '2024-10-01', K: '2025-04-01', M: '2025-10-01', N: '2026-04-01'}))
+    await copyToOfficials('official_leave_total', letter, {half_year_from: sql.lit(from)}, sql`1 = 1`)
+  await copyToOfficials('official_leave', 'V', {}, sql`state = 'approved'`)
+  await copyRows(deps, 'finding', count / 5, {id: copiedRowIdSql('F')}, sql`state = 'closed'`)
+}

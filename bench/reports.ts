@@ -1,13 +1,13 @@
-// Times the first opening of every ready report, and of a table by each dimension of the longest lists. The office has as
-// many positions and rule results as officials, and a fifth as many findings.
-// Usage: `node bench/reports.ts [officials] [prefix of a list's path]`
+// Times the first opening of every ready report, and of a table by each dimension of the longest lists, by the clock.
+// Each official has a position, two postings, a status, a salary, a rule result, four half-years of leave totals and a
+// form of leave. The office has a fifth as many findings. Usage: `node bench/reports.ts [officials] [prefix of a path]`
 import {sql} from 'kysely'
 import {newId} from '#lib'
 import {readyReportPath} from '#services/lists'
 import {type Client, serve} from '../test/support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../test/support/example.ts'
 import {createListOpener, modulesWithLists} from '../test/support/pages/every-list.ts'
-import {copiedRowIdSql, copyOfficials, copyRows} from './copy-rows.ts'
+import {enlargeOffice} from './copy-rows.ts'
 import {median, reportBenchmark} from './ratio.ts'
 
 const officials = Number(process.argv[2] ?? 5000)
@@ -17,13 +17,10 @@ const teardowns: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof serve>[0]
 
 const deps = await createSeededTestDeps(t, exampleProvince)
-await copyOfficials(deps, officials)
-await copyRows(deps, 'position', officials, {id: copiedRowIdSql('P'), number: sql`100000 + nth`}, sql`1 = 1`)
-await sql`update official set position_id = concat('P', substr(id, 2)) where id like 'C%'`.execute(deps.db)
-await copyRows(deps, 'finding', officials / 5, {id: copiedRowIdSql('F')}, sql`state = 'closed'`)
+await enlargeOffice(deps, officials)
 const open = createListOpener(deps, await serve(t, deps))
 
-/** Returns the processor time of an opening that finds no rows in the cache. The code has run before. */
+/** Returns the time of an opening that finds no rows in the cache. The code has run before. */
 async function measureFirstOpening(client: Client, href: string): Promise<number> {
   const durations: number[] = []
   for (let round = 0; round < 3; round++) {
@@ -32,11 +29,11 @@ async function measureFirstOpening(client: Client, href: string): Promise<number
     await client.get('/account')
     await sql`delete from table_change`.execute(deps.db)
     await client.get('/account')
-    const before = process.threadCpuUsage()
+    const before = performance.now()
     const {status} = await client.get(href)
-    const {user, system} = process.threadCpuUsage(before)
+
     if (status !== 200) throw new Error(`${href} answers ${status}`)
-    durations.push((user + system) / 1000)
+    durations.push(performance.now() - before)
   }
   return median(durations)
 }

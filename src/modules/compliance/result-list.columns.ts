@@ -3,11 +3,11 @@ import type {Reader} from '#core'
 import {findDeadlineQuotedInMessage, type Rule, ruleAuthorities, ruleOutcomes, ruleSeverities} from '#core/rules'
 import {toDisplayedOutcome} from '#core/rules/engine'
 import {agencyColumn, unitDirectory} from '#modules/personnel'
-import {hiddenValue, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import {ageInDays, hiddenValue, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
 import {type Day, daysBetween} from '#thai'
 import type {FollowUpStatusLookup} from './follow-up/follow-up.store.ts'
 import {isPastBreach, resultNeedsAction} from './result.ts'
-import type {ResultRow, ResultSummary} from './result-list.store.ts'
+import type {DatedResult, ResultRow, ResultSummary} from './result-list.store.ts'
 import {getRuleIssuingAuthority} from './result-list.ts'
 import {
   canSeeRuleValues,
@@ -18,8 +18,8 @@ import {
   resultHeading,
 } from './result-view.ts'
 
-/** A row is read whole only for the columns that `ResultSummary` cannot fill, and its follow-up for `followUpColumns`. */
-export type ListedResult = (ResultSummary | ResultRow) & Partial<ReturnType<FollowUpStatusLookup>>
+/** A row is read whole only for columns beyond `summaryColumns` and `datedColumns`, and its follow-up for `followUpColumns`. */
+export type ListedResult = (ResultSummary | DatedResult | ResultRow) & Partial<ReturnType<FollowUpStatusLookup>>
 
 export const isWholeResult = (row: ListedResult): row is ListedResult & ResultRow => 'grounds' in row
 
@@ -35,6 +35,8 @@ export const summaryColumns = [
   'authority',
   'subject',
 ]
+
+export const datedColumns = ['dueOn', 'nextOn', 'daysOpen']
 
 export const followUpColumns = ['assignee', 'exceptedUntil']
 
@@ -87,14 +89,16 @@ export async function buildResultColumns(db: Reader, reading: ResultViewContext,
     return found ? value(found, row) : null
   }
   /** Dates and explanations reveal the values that the rule tests. */
-  const ifValuesAreSeen = (value: (rule: Rule, row: ResultRow) => Value) =>
+  const ifValuesAreSeen = (value: (rule: Rule, row: DatedResult | ResultRow) => Value) =>
     fromRule((found, row) => {
-      if (!isWholeResult(row)) return null
+      if (!('subjectId' in row)) return null
       return canSeeRuleValues(reading, found, row) ? value(found, row) : hiddenValue
     })
   const doubtOf = fromRule((found, row) => describeResultDoubt(found, row, t))
   const progressOf = ifValuesAreSeen((_, row) =>
-    isPastBreach(row) ? t(row.late === 1 ? 'compliance.progress.late' : 'compliance.result.isPast') : notApplicable,
+    isWholeResult(row) && isPastBreach(row)
+      ? t(row.late === 1 ? 'compliance.progress.late' : 'compliance.result.isPast')
+      : notApplicable,
   )
   const asRemark = (value: Value) => typeof value === 'string' && value
   const daysOpenOf = ifValuesAreSeen((_, row) =>
@@ -112,11 +116,13 @@ export async function buildResultColumns(db: Reader, reading: ResultViewContext,
       sortOnly: true,
       width: 'wide',
     },
-    // The API promises the unit's name as the key of its counts.
+
     {
       name: 'unit',
       label: t('compliance.unit'),
-      value: (row) => directory.get(row.unitId ?? '')?.name ?? null,
+      value: (row) => row.unitId,
+      valueLabel: (id) => directory.get(id)?.label ?? id,
+      text: (row) => directory.get(row.unitId ?? '')?.name ?? '',
       under: 'record',
     },
     {
@@ -136,7 +142,7 @@ export async function buildResultColumns(db: Reader, reading: ResultViewContext,
     {
       name: 'found',
       label: t('compliance.result.list.explanation'),
-      value: ifValuesAreSeen((found, row) => describeResult(found, row, reading)),
+      value: ifValuesAreSeen((found, row) => (isWholeResult(row) ? describeResult(found, row, reading) : null)),
       sortOnly: true,
       under: 'heading',
     },
@@ -146,7 +152,9 @@ export async function buildResultColumns(db: Reader, reading: ResultViewContext,
       kind: 'day',
       // Only a breach can quote another deadline than the stored one, and reading its grounds is slow.
       value: ifValuesAreSeen((found, row) =>
-        row.outcome === 'breached' ? findDeadlineQuotedInMessage(found, rebuildEvaluationFromResult(row)) : row.dueOn,
+        row.outcome === 'breached' && isWholeResult(row)
+          ? findDeadlineQuotedInMessage(found, rebuildEvaluationFromResult(row))
+          : row.dueOn,
       ),
       unrecordedLabel: t('compliance.result.list.undated'),
     },
@@ -192,11 +200,8 @@ export async function buildResultColumns(db: Reader, reading: ResultViewContext,
     {
       name: 'daysOpen',
       label: t('compliance.result.list.daysOpen'),
-      kind: 'number',
+      ...ageInDays,
       value: (row) => (row.outcome === 'breached' ? daysOpenOf(row) : notApplicable),
-      sortOnly: true,
-      averagedOnly: true,
-      bands: [31, 91, 181, 366],
     },
   ]
 }

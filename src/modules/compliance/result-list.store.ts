@@ -62,6 +62,13 @@ export type ResultSummary = Pick<
 const summarySelection = sql`rule_result.id, rule_result.subject, rule_result.rule_id, rule_result.unit_id,
   rule_result.outcome, rule_result.missed, rule_result.since`
 
+/** Adds the dates of a result, and what decides whether a reader may see them. */
+export type DatedResult = ResultSummary &
+  Pick<RuleResultTable, 'subjectId' | 'recordUnitId' | 'urgency' | 'dueOn' | 'nextOn'>
+
+const datedSelection = sql`${summarySelection}, rule_result.subject_id, rule_result.record_unit_id, rule_result.urgency,
+  rule_result.due_on, rule_result.next_on`
+
 const selectResultsWithUnit = (db: Reader) =>
   db
     .selectFrom('ruleResult')
@@ -122,6 +129,9 @@ export const listResults = (
 /** Like `listResults`, for all results of the filter and with only a few columns. */
 export const listResultSummaries = (db: Reader, visible: Expression<SqlBool>, filter: ResultListQuery) =>
   queryByUrgency<ResultSummary>(db, visible, filter, {from: null, limit: Number.MAX_SAFE_INTEGER}, summarySelection)
+
+export const listDatedResults = (db: Reader, visible: Expression<SqlBool>, filter: ResultListQuery) =>
+  queryByUrgency<DatedResult>(db, visible, filter, {from: null, limit: Number.MAX_SAFE_INTEGER}, datedSelection)
 
 /** Reads results without a permission check, in no particular order. */
 export const listResultsByIds = (db: Reader, ids: readonly string[]): Promise<ResultRow[]> =>

@@ -13,6 +13,7 @@ import {actionableOutcomes} from './result.ts'
 import {countVisibleResults, sumResultCounts} from './result-counts.store.ts'
 import {
   buildResultColumns,
+  datedColumns,
   followUpColumns,
   isWholeResult,
   type ListedResult,
@@ -21,6 +22,7 @@ import {
 import {loadResultFilters} from './result-list.filters.ts'
 import {
   countResults,
+  listDatedResults,
   listResultSummaries,
   listResults,
   listResultsByIds,
@@ -71,9 +73,22 @@ async function buildSource({deps, ability, today, purpose}: ListRequest, filter:
     return count < limit ? count : null
   }
 
-  async function withDetails(rows: readonly ListedResult[]) {
+  async function loadWholeRows(rows: readonly ListedResult[]) {
     const found = await listResultsByIds(db, pluckIds(rows.filter((row) => !isWholeResult(row))))
-    const byId = new Map(found.map((row) => [row.id, row]))
+    return new Map(found.map((row) => [row.id, row]))
+  }
+
+  /** The deadline of a breach is read from its grounds. */
+  async function readDatedRows(needsDeadline: boolean) {
+    const rows = await listDatedResults(db, visible, params)
+    const whole = await loadWholeRows(
+      needsDeadline ? rows.filter((row) => row.outcome === 'breached' && row.dueOn) : [],
+    )
+    return rows.map((row) => whole.get(row.id) ?? row)
+  }
+
+  async function withDetails(rows: readonly ListedResult[]) {
+    const byId = await loadWholeRows(rows)
     const whole = rows.flatMap((row) => (isWholeResult(row) ? row : (byId.get(row.id) ?? [])))
     const statusOf = await loadFollowUpStatusLookup(db, whole, today)
     return whole.map((row) => ({...row, ...statusOf(row)}))
@@ -93,7 +108,9 @@ async function buildSource({deps, ability, today, purpose}: ListRequest, filter:
       }
     },
     async readAll(columnNames) {
-      if (columnNames.every((name) => summaryColumns.includes(name))) return listResultSummaries(db, visible, params)
+      const further = columnNames.filter((name) => !summaryColumns.includes(name))
+      if (further.length === 0) return listResultSummaries(db, visible, params)
+      if (further.every((name) => datedColumns.includes(name))) return readDatedRows(further.includes('dueOn'))
       const rows = await listResults(db, visible, params, {from: null, limit: Number.MAX_SAFE_INTEGER})
       return columnNames.some((name) => followUpColumns.includes(name)) ? withDetails(rows) : rows
     },

@@ -82,6 +82,7 @@ export function listTableMeasures<Row>(
 /**
  * Lists the periods without rows, because a quarter in which nothing happened is part of the answer. They run over the
  * filtered range up to today, or else from the first row to the last.
+ * @param rows at least one row of each period
  */
 function listEmptyPeriods<Row>(
   {column, periodOf}: Dimension<Row>,
@@ -135,7 +136,11 @@ export function summarise<Row>(
   const axes = arrangement.countBy.map((dimension) => {
     const groups = groupBy(rows, dimension)
     const totals = new Map(groups.entries().map(([key, own]) => [key, calculateTotals(own, measures, source)]))
-    const known = [...groups.keys().filter(isKnownGroupKey), ...listEmptyPeriods(dimension, rows, arrangement, today)]
+    const samples = [...groups.values()].flatMap(([row]) => row ?? [])
+    const known = [
+      ...groups.keys().filter(isKnownGroupKey),
+      ...listEmptyPeriods(dimension, samples, arrangement, today),
+    ]
     const keys = dimension.periodOf ? [...new Set(known)].sort() : sortDistinctColumnValues(dimension, known)
     const size = (key: string) =>
       (arrangement.measure ? totals.get(key)?.figures[0]?.value : totals.get(key)?.count) ?? Number.MIN_SAFE_INTEGER

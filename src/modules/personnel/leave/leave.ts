@@ -59,8 +59,10 @@ export function findFiscalHalfYear(day: Day): {from: Day; to: Day} {
   return {from, to: addDays(addMonths(from, 6), -1)}
 }
 
+const halvesByYear = new Map<number, readonly Readonly<{from: Day; to: Day}>[]>()
+
 export const listFiscalHalfYears = (year: number) =>
-  [fiscalYearStart(year), fiscalYearEnd(year)].map(findFiscalHalfYear)
+  halvesByYear.getOrInsertComputed(year, () => [fiscalYearStart(year), fiscalYearEnd(year)].map(findFiscalHalfYear))
 
 /** The reasons for a break in service that exempt a returning official from the waiting period for vacation. */
 export const vacationWaitingPeriodExemptions = ['military', 'assignment', 'politics'] as const

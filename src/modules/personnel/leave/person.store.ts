@@ -77,7 +77,10 @@ export function selectOfficialsWithLeaveTotalAndForms(db: Reader, ability: Abili
 type Ids = {ids: string[]}
 
 const officialRows = cachedQuery((db: Reader, {ids}: Ids) =>
-  db.selectFrom('official').selectAll().where('id', 'in', ids),
+  db
+    .selectFrom('official')
+    .select(['id', 'unitId', 'title', 'firstName', 'surname', 'personnelType', 'enteredOn', 'status', 'retiresOn'])
+    .where('id', 'in', ids),
 )
 
 const statusRows = cachedQuery((db: Reader, {ids}: Ids) =>
@@ -93,16 +96,23 @@ const statusRows = cachedQuery((db: Reader, {ids}: Ids) =>
 const postingRows = cachedQuery((db: Reader, {ids}: Ids) =>
   db
     .selectFrom('officialPosting')
-    .selectAll()
+    .select(['officialId', 'validFrom', 'unitId', 'positionTitle', 'positionType', 'positionLevel'])
     .where('officialId', 'in', ids)
     .where('supersededAt', 'is', null)
     .orderBy('validFrom')
     .orderBy('id'),
 )
 
-const totalRows = cachedQuery((db: Reader, {ids}: Ids) =>
-  db.selectFrom('officialLeaveTotal').selectAll().where('officialId', 'in', ids),
+const totalRows = cachedQuery((db: Reader, {ids, from, to}: Ids & LeaveDateRange) =>
+  db
+    .selectFrom('officialLeaveTotal')
+    .selectAll()
+    .where('officialId', 'in', ids)
+    .where('halfYearFrom', '>=', from)
+    .where('halfYearFrom', '<=', to),
 )
+
+const allTime = {from: '', to: endOfTime}
 
 const statementRows = cachedQuery((db: Reader) =>
   db.selectFrom('leaveStatement').select(['unitId', 'halfYearFrom', 'makerIds']),
@@ -114,14 +124,15 @@ async function loadBatch(
   db: Reader,
   ids: string[],
   completeIn: (unitId: string, id: string) => Day[],
+  period = allTime,
 ): Promise<OfficialLeaveProfile[]> {
   const rows = await officialRows(db, {ids})
   const allStatuses = await statusRows(db, {ids})
   const statuses = byOfficial(allStatuses)
   const inForce = byOfficial(allStatuses.filter(({pending}) => pending !== 1))
   const postings = byOfficial(await postingRows(db, {ids}))
-  const totals = byOfficial(await totalRows(db, {ids}))
-  const leaves = byOfficial(await listActiveLeave(db, ids, {from: '', to: endOfTime}))
+  const totals = byOfficial(await totalRows(db, {ids, ...period}))
+  const leaves = byOfficial(await listActiveLeave(db, ids, period))
   const of = <Row>(grouped: Map<string, Row[]>, id: string) => grouped.get(id) ?? []
   return rows.map((row) => ({
     id: row.id,
@@ -155,10 +166,14 @@ export async function loadProfilesWithLeave(db: Reader, ids: string[]): Promise<
   return withLeave.length > 0 ? loadBatch(db, withLeave, () => []) : []
 }
 
-/** Loads officials with their service history, leave and leave totals, keyed by id. Does not check permissions. */
+/**
+ * Loads officials with their service history, leave and leave totals, keyed by id. Does not check permissions.
+ * @param period limits the leave and totals. The vacation that is carried over cannot then be calculated.
+ */
 export async function loadOfficialLeaveProfiles(
   db: Reader,
   ids: readonly string[],
+  period = allTime,
 ): Promise<Map<string, OfficialLeaveProfile>> {
   const statements = await statementRows(db, {})
   const byOffice = Map.groupBy(statements, ({unitId}) => unitId)
@@ -168,6 +183,10 @@ export async function loadOfficialLeaveProfiles(
       .get(directory?.get(unitId)?.officeId ?? unitId)
       ?.flatMap((row) => (parseLeaveStatementAuthorIds(row).includes(id) ? [] : row.halfYearFrom)) ?? []
   const people: OfficialLeaveProfile[] = []
-  await inBatches([...new Set(ids)], async (some) => people.push(...(await loadBatch(db, some, completeIn))), 200)
+  await inBatches(
+    [...new Set(ids)],
+    async (some) => people.push(...(await loadBatch(db, some, completeIn, period))),
+    200,
+  )
   return new Map(people.map((person) => [person.id, person]))
 }

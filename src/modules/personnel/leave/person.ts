@@ -10,6 +10,11 @@ import {calculateHalfYearLeave, countHalfYearLeave} from './half-year.store.ts'
 import {listFiscalHalfYears} from './leave.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
+type PostingOfLeave = Pick<
+  Database['officialPosting'],
+  'validFrom' | 'unitId' | 'positionTitle' | 'positionType' | 'positionLevel'
+>
+
 export type OfficialLeaveProfile = {
   id: string
   unitId: string
@@ -27,7 +32,7 @@ export type OfficialLeaveProfile = {
    * The official's postings in date order. An agency can declare that all its leave for a half-year has been entered.
    * `complete` holds the start dates of those half-years for the posting's agency.
    */
-  postings: readonly (Database['officialPosting'] & {complete: readonly Day[]})[]
+  postings: readonly (PostingOfLeave & {complete: readonly Day[]})[]
   /** The approved and pending leave of all years, sorted by start date. */
   leaves: readonly (LeaveTable & Leave)[]
   totals: readonly LeaveTotalTable[]

@@ -33,8 +33,8 @@ const sumKnown = (values: (number | null)[]): number | null =>
   values.every((value) => value === null) ? null : sumCounts(values.map((value) => value ?? 0))
 
 /**
- * Calculates the leave taken on the days `within` a year. `carried` and `left` are always those of the whole year. A
- * figure is null if neither a form, a total nor a confirmation says anything about it.
+ * Calculates the leave taken on the days `within` a year. A figure is null if neither a form, a total nor a
+ * confirmation says anything about it.
  */
 export function calculateLeaveYearFigures(
   all: OfficialLeaveProfile,
@@ -77,14 +77,21 @@ export function calculateLeaveYearFigures(
     isLeaveYearFullyRecorded(person, year) ||
     halves.some(({half}) => isHalfYearComplete(person, half))
   const attendance = halves.map(({half}) => calculatePersonHalfYearLeave(person, half, calendar))
-  const {left, isWhole} = calculateLeaveBalance(all, 'vacation', year, law)
+
   return {
     ...days,
     total: total > 0 || hasSource ? total : null,
-    carried: calculateVacationEntitlement(all, year, law).carried,
-    left: isWhole && isLeaveUsageKnown(all, 'vacation', year, law) ? left : null,
     lateTimes: sumKnown(attendance.map(({lateTimes}) => lateTimes)),
     unexcusedDays: sumKnown(attendance.map(({unexcusedDays}) => unexcusedDays)),
+  }
+}
+
+/** Calculates the vacation that was carried into a year, and what is left of it. It needs the leave of all years. */
+export function calculateYearVacation(person: OfficialLeaveProfile, year: number, law: LeaveLaw) {
+  const {left, isWhole} = calculateLeaveBalance(person, 'vacation', year, law)
+  return {
+    carried: calculateVacationEntitlement(person, year, law).carried,
+    left: isWhole && isLeaveUsageKnown(person, 'vacation', year, law) ? left : null,
   }
 }
 

@@ -1,6 +1,6 @@
 // The table of a fiscal year's leave, with a row for each official and office.
 
-import {type Ability, cached, can, type Deps, type Translate} from '#core'
+import {type Ability, cached, can, type Deps, inBatches, type Translate, yieldToEventLoop} from '#core'
 import {pluckIds} from '#lib'
 import {defineList, hiddenValue, type ListColumn, notApplicable, type Report} from '#services/lists'
 import {type Day, fiscalYearOf} from '#thai'
@@ -20,9 +20,9 @@ import {
 } from './people.page.ts'
 import {loadOfficialLeaveProfiles} from './person.store.ts'
 import {type LeaveTablePerson, loadLeaveTableRows, omitLeaveAfterTransfer} from './table-rows.ts'
-import {calculateLeaveYearFigures, type LeaveGap, listLeaveYearGaps} from './year-figures.ts'
+import {calculateLeaveYearFigures, calculateYearVacation, type LeaveGap, listLeaveYearGaps} from './year-figures.ts'
 
-type Figures = ReturnType<typeof calculateLeaveYearFigures>
+type Figures = ReturnType<typeof calculateLeaveYearFigures> & Partial<ReturnType<typeof calculateYearVacation>>
 type Gaps = ReturnType<typeof listLeaveYearGaps>
 
 /** `figures` is calculated only for the rows that are shown, unless a figure orders or groups the table. */
@@ -30,19 +30,33 @@ type Row = LeaveTablePerson & {figures?: Figures; gaps?: Gaps}
 
 const columnsWithoutFigures = ['name', 'unit', 'served', 'agency']
 
-async function withFigures(deps: Deps, rows: readonly Row[], year: number, today: Day): Promise<readonly Row[]> {
-  if (rows.every(({figures}) => figures)) return rows
+type Detail = 'none' | 'figures' | 'balance'
+
+function chooseDetail(columnNames: string[]): Detail {
+  if (columnNames.includes('carried') || columnNames.includes('left')) return 'balance'
+  return columnNames.every((name) => columnsWithoutFigures.includes(name)) ? 'none' : 'figures'
+}
+
+async function withFigures(deps: Deps, rows: readonly Row[], year: number, today: Day, detail: Detail) {
+  if (detail === 'none') return rows
   const law = await loadLeaveLaw(deps, deps.db)
-  const people = await loadOfficialLeaveProfiles(deps.db, pluckIds(rows))
-  const elapsed = {from: getFiscalYearDateRange(year).from, to: today}
-  return rows.map((row) => {
-    const person = omitLeaveAfterTransfer(people.get(row.id)!, row)
-    return {
-      ...row,
-      figures: calculateLeaveYearFigures(person, year, law, row.counted),
-      gaps: listLeaveYearGaps(person, year, row.served ?? elapsed),
+  const period = getFiscalYearDateRange(year)
+  const needsBalance = detail === 'balance'
+  const filled: Row[] = []
+  await inBatches([...rows], async (batch) => {
+    if (filled.length > 0) await yieldToEventLoop()
+    const people = await loadOfficialLeaveProfiles(deps.db, pluckIds(batch), needsBalance ? undefined : period)
+    for (const row of batch) {
+      const person = omitLeaveAfterTransfer(people.get(row.id)!, row)
+      const figures = calculateLeaveYearFigures(person, year, law, row.counted)
+      filled.push({
+        ...row,
+        figures: needsBalance ? {...figures, ...calculateYearVacation(person, year, law)} : figures,
+        gaps: listLeaveYearGaps(person, year, row.served ?? {from: period.from, to: today}),
+      })
     }
   })
+  return filled
 }
 
 /** `_law` is only part of the cache key, so that the rows are reloaded when the office's rules change. */
@@ -52,11 +66,11 @@ const readAllRows = cached(
     deps: Deps,
     ability: Ability,
     [q, unit, year, today]: [string, string, number, Day],
-    needsFigures: boolean,
+    detail: Detail,
     _law: unknown[],
   ): Promise<readonly Row[]> => {
     const {rows} = await loadLeaveTableRows(db, ability, {q, unit, period: getFiscalYearDateRange(year), today})
-    return needsFigures ? withFigures(deps, rows, year, today) : rows
+    return withFigures(deps, rows, year, today, detail)
   },
 )
 
@@ -171,11 +185,10 @@ export const leaveYearList = defineList<Row>({
       recordIdOf: ({id}) => id,
       readPage: createLeavePeoplePager(request, {period, today}),
       readAll(columnNames) {
-        const needsFigures = columnNames.some((name) => !columnsWithoutFigures.includes(name))
         const law = [deps.officeLaw.changes, deps.officeLaw.today]
-        return readAllRows(deps.db, deps, ability, [q, unit, year, today], needsFigures, law)
+        return readAllRows(deps.db, deps, ability, [q, unit, year, today], chooseDetail(columnNames), law)
       },
-      withDetails: (rows) => withFigures(deps, rows, year, today),
+      withDetails: (rows, columnNames) => withFigures(deps, rows, year, today, chooseDetail(columnNames)),
       href: ({id, mayOpen}) => (mayOpen ? withQuery(officialLeavePath(id), {year}) : null),
       search: {hint: 'leave.search', isOwn: true},
       filters: () => [{name: 'unit', label: 'leave.field.unit', options: offices()}],

@@ -7,9 +7,9 @@ const tones = {occupied: 'good', vacant: 'attention', frozen: 'neutral'} as cons
 
 export const resolvePositionOccupancy = ({
   row,
-  holders,
-}: Pick<PositionWithHolders, 'row' | 'holders'>): PositionOccupancyStatus => {
-  if (holders.length > 0) return 'occupied'
+  isOccupied,
+}: Pick<PositionWithHolders, 'row' | 'isOccupied'>): PositionOccupancyStatus => {
+  if (isOccupied) return 'occupied'
   return row.frozen === 1 ? 'frozen' : 'vacant'
 }
 

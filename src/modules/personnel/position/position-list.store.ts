@@ -1,8 +1,17 @@
 import {type ExpressionBuilder, sql} from 'kysely'
-import {type Ability, columnContains, type Database, type Reader, runQueryWithCache, visible} from '#core'
+import {
+  type Ability,
+  columnContains,
+  type Database,
+  type Reader,
+  readInBatches,
+  runQueryWithCache,
+  visible,
+} from '#core'
 import {buildNormalisedSearchText, compareThaiText, type Day, stripThousandsSeparators} from '#thai'
 import {inServiceCondition} from '../official/staff.store.ts'
 import type {KeysetCursor, PositionFilter} from './position-list.ts'
+import type {PositionTable} from './tables.ts'
 
 /** The parameters for listing positions. `units` holds the IDs of the units to include, or null for all units. */
 export type PositionListQuery = {filter: PositionFilter; units: string[] | null; today: Day}
@@ -41,6 +50,9 @@ function filtered(db: Reader, ability: Ability, {filter: {text, ministry, only},
   return sought === '' ? query : query.where(({ref}) => columnContains(ref('position.searchText'), sought))
 }
 
+const sortColumnOf = ({filter}: PositionListQuery) =>
+  filter.order === 'title' ? 'position.sortKey' : 'position.numberKey'
+
 /** Lists up to `limit` positions that match the filter, in the chosen sort order, after the cursor `from`. */
 export function listPositions(
   db: Reader,
@@ -49,7 +61,7 @@ export function listPositions(
   from: KeysetCursor | null,
   limit: number,
 ) {
-  const column = listQuery.filter.order === 'title' ? 'position.sortKey' : 'position.numberKey'
+  const column = sortColumnOf(listQuery)
   return runQueryWithCache(
     db,
     filtered(db, ability, listQuery)
@@ -64,6 +76,28 @@ export function listPositions(
       .limit(sql.lit(limit)),
   )
 }
+
+/** Lists all positions that match the filter, in the chosen sort order. Fields other than the named ones are absent. */
+export const listPositionFields = (
+  db: Reader,
+  ability: Ability,
+  listQuery: PositionListQuery,
+  fields: readonly (keyof PositionTable)[],
+): Promise<PositionTable[]> =>
+  filtered(db, ability, listQuery)
+    .select(['id', ...fields])
+    .orderBy(sortColumnOf(listQuery))
+    .orderBy('position.id')
+    .execute()
+
+export const listUnoccupiedPositionIds = (db: Reader, ability: Ability, listQuery: PositionListQuery) =>
+  filtered(db, ability, listQuery)
+    .select('id')
+    .where((where) => where.not(positionOccupiedCondition(where, listQuery.today)))
+    .execute()
+
+export const listPositionsByIds = (db: Reader, ids: string[]) =>
+  readInBatches(ids, (batch) => db.selectFrom('position').selectAll().where('id', 'in', batch))
 
 export async function countPositions(db: Reader, ability: Ability, listQuery: PositionListQuery): Promise<number> {
   const [row] = await runQueryWithCache(

@@ -16,7 +16,7 @@ import {
 } from './position-list.page.ts'
 import {listPositionMinistries} from './position-list.store.ts'
 import {decodeKeysetCursor, positionSortOrders} from './position-list.ts'
-import {type PositionWithHolders, withPositionHolders} from './read-positions.ts'
+import {completePositions, type PositionWithHolders} from './read-positions.ts'
 
 const {text} = output
 
@@ -104,7 +104,12 @@ export const listPositionsOperation = listOperation({
     ministry: async ({deps, ability}) => toUntranslatedOptions(await listPositionMinistries(deps.db, ability)),
   },
   cursors: ['after'],
-  columns: {sort: ['number', ...countColumns, 'holder'], count: countColumns, dates: ['vacantSince']},
+  columns: {
+    sort: ['number', ...countColumns, 'holder'],
+    count: countColumns,
+    dates: ['vacantSince'],
+    cells: ['agency', 'registerKeeper', 'payer', 'daysVacant'],
+  },
   item,
   async open(request) {
     const {deps, ability} = request
@@ -113,8 +118,7 @@ export const listPositionsOperation = listOperation({
     return {
       ...list,
       async present(page: readonly PositionWithHolders[]) {
-        const rows = page.map(({row}) => row)
-        const positions = await withPositionHolders(deps, ability, rows)
+        const positions = await completePositions(deps, ability, page)
         return {items: positions.map((position) => presentPosition(position, directory, request))}
       },
     }

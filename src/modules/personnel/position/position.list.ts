@@ -1,6 +1,5 @@
 // The list of today's positions, with their holders. The import of positions reads its workbook.
-import {type Ability, cached, canSome, type Deps} from '#core'
-import {readJson} from '#lib'
+import {canSome} from '#core'
 import {
   defineList,
   hiddenValue,
@@ -31,15 +30,17 @@ import {
   occupancyBadge,
   resolvePositionOccupancy,
 } from './position-list.page.ts'
-import {countPositions, listPositionMinistries, listPositions, type PositionListQuery} from './position-list.store.ts'
+import {countPositions, listPositionMinistries, listPositions} from './position-list.store.ts'
 import {decodeKeysetCursor, encodeKeysetCursor, toPositionCursor} from './position-list.ts'
 import {
+  completePositions,
   type PositionsParams,
   type PositionWithHolders,
   parsePositionListRequest,
-  withPositionHolders,
+  readAllPositions,
+  withoutHolders,
 } from './read-positions.ts'
-import type {PositionColumns, PositionTable} from './tables.ts'
+import type {PositionColumns} from './tables.ts'
 
 type Column = ListColumn<PositionWithHolders>
 
@@ -55,16 +56,6 @@ const ranks = rankedPositionLevels.flatMap(([positionType, levelHigh]) => {
 })
 
 const noRank = 'no-rank'
-
-const columnsOfHolders = ['state', 'holder', 'vacantSince', 'daysVacant']
-
-const withoutHolders = (row: PositionTable): PositionWithHolders => ({id: row.id, row, holders: [], since: null})
-
-/** `query` is JSON, so that the cache compares it by value. */
-const readAllPositions = cached(async (db, deps: Deps, ability: Ability, query: string, needsHolders: boolean) => {
-  const rows = await listPositions(db, ability, readJson<PositionListQuery>(query), null, Number.MAX_SAFE_INTEGER)
-  return needsHolders ? withPositionHolders(deps, ability, rows) : rows.map(withoutHolders)
-})
 
 function buildHolderColumn(directory: UnitDirectory, {t}: ListRequest): Column {
   const findVisible = ({holders}: PositionWithHolders) => holders.find(({official}) => official)?.official
@@ -157,7 +148,7 @@ function buildColumns(directory: UnitDirectory, request: ListRequest): Column[] 
       name: 'daysVacant',
       label: t('position.list.daysVacant'),
       kind: 'number',
-      value: ({holders, since}) => (holders.length > 0 ? notApplicable : since && daysBetween(since, today)),
+      value: ({isOccupied, since}) => (isOccupied ? notApplicable : since && daysBetween(since, today)),
       notApplicableLabel: t('position.state.occupied'),
       unrecordedLabel: t('establishment.sinceUnknown'),
       sortOnly: true,
@@ -220,21 +211,13 @@ export const positionList = defineList<PositionWithHolders>({
         const rows = await listPositions(deps.db, ability, asks, decodeKeysetCursor(after), limit + 1)
         const last = rows.length > limit && rows[limit - 1]
         return {
-          rows: rows.slice(0, limit).map(withoutHolders),
+          rows: rows.slice(0, limit).map((row) => withoutHolders(row)),
           next: last ? {after: encodeKeysetCursor(toPositionCursor(last, filter))} : null,
           total: await countPositions(deps.db, ability, asks),
         }
       },
-      readAll(columnNames) {
-        const needsHolders = columnNames.some((name) => columnsOfHolders.includes(name))
-        return readAllPositions(deps.db, deps, ability, JSON.stringify(asks), needsHolders)
-      },
-      withDetails: (positions) =>
-        withPositionHolders(
-          deps,
-          ability,
-          positions.map(({row}) => row),
-        ),
+      readAll: (names) => readAllPositions(deps.db, deps, ability, JSON.stringify(asks), names.toSorted()),
+      withDetails: (positions) => completePositions(deps, ability, positions),
       href: ({id}) => positionPath(id),
       search: {hint: 'position.list.search', isOwn: true},
       filters: () => loadFilters(request, params),

@@ -47,7 +47,7 @@ export function positionPage(read: PositionPageData, {ability, lang, today, t}: 
     id: row.id,
     state:
       row.abolishedOn === null
-        ? occupancyBadge(resolvePositionOccupancy({row, holders}), t)
+        ? occupancyBadge(resolvePositionOccupancy({row, isOccupied: holders.length > 0}), t)
         : {tone: 'neutral', label: t('position.abolished')},
     lead: [row.kind, row.positionType, formatLevelRange(row), directory.get(row.unitId)?.label]
       .filter(Boolean)

@@ -9,7 +9,7 @@ import {listFiscalHalfYears} from '../leave/leave.ts'
 import {formatLeaveFigure, halfYearLeaveColumns} from '../leave/people.page.ts'
 import {loadOfficialLeaveProfiles} from '../leave/person.store.ts'
 import {calculatePersonHalfYearLeave, listLeaveInFiscalYear, type OfficialLeaveProfile} from '../leave/person.ts'
-import {calculateLeaveYearFigures, leaveYearColumns} from '../leave/year-figures.ts'
+import {calculateLeaveYearFigures, calculateYearVacation, leaveYearColumns} from '../leave/year-figures.ts'
 import {findOngoingServiceBreak} from '../official/tenure/index.ts'
 import type {PersonnelFileOrder} from '../order/list/list.official.ts'
 import {formatOrderNumber} from '../order/order.ts'
@@ -67,7 +67,7 @@ function leaveUntil(all: OfficialLeaveProfile, lastDay: Day, law: LeaveLaw) {
     .map((leave) => (leave.toDay > lastDay ? {...leave, toDay: lastDay, endsAtNoon: 0} : leave))
   const person = {...all, leaves}
   const year = fiscalYearOf(lastDay)
-  const ofYear = calculateLeaveYearFigures(person, year, law)
+  const ofYear = {...calculateLeaveYearFigures(person, year, law), ...calculateYearVacation(person, year, law)}
   const figure = (name: string) =>
     name === 'left' ? vacationText(person, year, law) : formatLeaveFigure(ofYear, name, t)
   const carried =
