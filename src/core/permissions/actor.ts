@@ -67,7 +67,7 @@ const participantRoles: readonly Role[] = [
 ]
 
 /** Whether the actor keeps or oversees records, and so has a use for the office's own pages. Never a permission. */
-export const hasOfficeRole = ({grants}: Pick<Actor, 'grants'>): boolean =>
+export const hasOfficeRole = ({grants}: {grants: readonly {role: Role}[]}): boolean =>
   grants.some(({role}) => !participantRoles.includes(role))
 
 export const anonymousActor: Actor = {

@@ -19,6 +19,7 @@ import {
 } from '#web'
 import {canOpenView, findReadyReportPath, listAllowedReports, loadReportedLists, namedReportPath} from './reports.ts'
 import {changeSavedView, savedViewWithdrawal, saveView} from './saved-view.actions.ts'
+import {listSavedViews} from './saved-view.store.ts'
 
 function requireOfficeRole({state: {caller}}: Ctx) {
   if (!hasOfficeRole(caller.actor)) throw notFound()
@@ -30,7 +31,7 @@ async function loadReportsPage(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const lists = await loadReportedLists(deps, caller)
   const saved = []
-  for (const view of await savedViews.all(deps.db, caller.ability).orderBy('name').execute()) {
+  for (const view of await listSavedViews(deps.db, caller.ability)) {
     const list = lists.find(({path}) => path === view.path)
     const isOwn = can(caller.ability, 'edit', 'SavedList', view)
     if (!isOwn && !(list && (await canOpenView(deps, ctx.state, list, view.query)))) continue
@@ -38,7 +39,7 @@ async function loadReportsPage(ctx: Ctx, deps: Deps) {
     saved.push({
       name: view.name,
       href: savedViewPath(view),
-      about: [list && t(list.title), shared].filter(Boolean).join(' · '),
+      about: [list && t(list.title), shared, !isOwn && view.ownerName].filter(Boolean).join(' · '),
       edit: isOwn ? `${reportsPath}/${view.id}` : null,
       removal: isOwn ? `${reportsPath}/${view.id}/removal` : null,
     })
@@ -71,7 +72,11 @@ const addressFields = {
 
 const fields = {
   name: field.text(120),
-  sharedWith: field.select(roles, 'role', {optional: true, blank: 'savedList.private', help: true}),
+  sharedWith: field.select(
+    roles.filter((role) => hasOfficeRole({grants: [{role}]})),
+    'role',
+    {optional: true, blank: 'savedList.private', help: true},
+  ),
 }
 
 /** @throws Refusal not-found if the address is not that of a list which the user may open */
@@ -118,7 +123,6 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
     load,
     fields,
     values: (view) => view,
-
     run: (tx, {id}, input) => changeSavedView(tx, id, input),
     redirect: () => reportsPath,
   })

@@ -13,11 +13,13 @@ const findOwnView = (tx: Tx, name: string) =>
 
 /**
  * Saves a view of a list. It replaces the user's view of the same name, which is how a view's filters are changed.
- * @throws Refusal forbidden
+ * @throws Refusal forbidden; invalid if that view is of another list, or would no longer be shared
  */
 export async function saveView(tx: Tx, view: View): Promise<string> {
   const earlier = await findOwnView(tx, view.name)
   if (!earlier) return savedViews.add(tx, 'edit', {...view, accountId: tx.actor.accountId ?? ''})
+  if (earlier.path !== view.path) throw invalidField('name', 'savedList.nameInUse')
+  if (earlier.sharedWith && !view.sharedWith) throw invalidField('sharedWith', 'savedList.isShared')
   await savedViews.change(tx, await savedViews.lockForUpdate(tx, earlier.id, 'edit', null), view)
   return earlier.id
 }

@@ -2,6 +2,7 @@ import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {leaveRecordsPath, leaveYearPath} from '#modules/personnel/leave/leave.ts'
 import {officialsPath} from '#modules/personnel/official/official.ts'
+import {withQuery} from '#web'
 import {serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {readPageModel} from '../../support/modules/salary/salary.ts'
@@ -25,5 +26,11 @@ test('a list names the year or day that a relative filter stands for, and is sav
   t.regex(decodeURIComponent(staff.save), /asOf=lastFiscalYear/)
   const form = await hr.get(`${officialsPath}?asOf=lastFiscalYear&panel=filters`)
   t.regex(form.text, /value="30\/0?9\/2569"/)
+  const [{name, value}] = (await readPageModel(hr, `${officialsPath}?asOf=lastFiscalYear&panel=filters`)).filters.form
+    .keep
+  const submit = async (asOf: string) =>
+    decodeURIComponent((await readPageModel(hr, withQuery(officialsPath, {[name]: value, asOf, countBy: 'kind'}))).save)
+  t.regex(await submit(value.split(' ')[1]), /asOf=lastFiscalYear/)
+  t.notRegex(await submit('1/4/2569'), /lastFiscalYear/)
   t.is((await hr.getJson(`${leaveYearPath}?year=constructor`)).status, 422)
 })

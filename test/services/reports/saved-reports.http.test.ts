@@ -3,7 +3,7 @@ import {type Client, serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 
-type Saved = {name: string; href: string; edit: string | null; removal: string | null}
+type Saved = {name: string; href: string; about: string; edit: string | null; removal: string | null}
 
 async function openOffice(t: ExecutionContext) {
   const deps = await createSeededTestDeps(t, exampleProvince)
@@ -55,6 +55,35 @@ test('saving under the same name replaces a report, and a varied report loses it
   t.is((await readPage(auditor, href)).title, 'ค้าง')
   t.is((await readPage(auditor, `${href}&state=all`)).title, 'ข้อตรวจพบ')
   t.is((await auditor.post(edit ?? '', {name: 'อื่น'})).status, 422)
+})
+
+test('saving under the name of another list’s report, or of a shared one without its role, is refused', async (t) => {
+  const head = await (await openOffice(t))('hr-head')
+  await save(head, staffByKind, {name: 'กำลังคน', sharedWith: 'unit-head'})
+  const bySex = '/personnel/officials?countBy=sex'
+  t.is((await save(head, '/personnel/orders?countBy=kind', {name: 'กำลังคน', sharedWith: 'unit-head'})).status, 422)
+  t.is((await save(head, bySex, {name: 'กำลังคน'})).status, 422)
+  t.is((await save(head, bySex, {name: 'อื่น', sharedWith: 'committee-member'})).status, 422)
+  t.is((await save(head, bySex, {name: 'กำลังคน', sharedWith: 'unit-head'})).status, 303)
+})
+
+test('a shared report names its owner, and is no longer offered once that account is closed', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const [officer, head] = [
+    await signedInClient(deps, nobody, 'hr-officer'),
+    await signedInClient(deps, nobody, 'hr-head'),
+  ]
+  await save(officer, staffByKind, {name: 'กำลังคน', sharedWith: 'hr-head'})
+  const owner = await deps.db
+    .selectFrom('account')
+    .innerJoin('savedList', 'savedList.accountId', 'account.id')
+    .select(['account.id', 'account.name'])
+    .where('savedList.name', '=', 'กำลังคน')
+    .executeTakeFirstOrThrow()
+  t.true((await findSaved(head, 'กำลังคน'))?.about.endsWith(owner.name))
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', owner.id).execute()
+  t.is(await findSaved(head, 'กำลังคน'), undefined)
 })
 
 test('only the address of a list that the user may open is saved, and never a national ID', async (t) => {
