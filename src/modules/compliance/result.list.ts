@@ -1,7 +1,7 @@
 // The list of the results of the checks, the most urgent first.
 import type {Ability, Actor, Deps} from '#core'
 import {pluckIds} from '#lib'
-import {defineList, isColumnFilterParameter, type ListRequest, type ListSource} from '#services/lists'
+import {defineList, isColumnFilterParameter, type ListRequest, type OpenedList} from '#services/lists'
 import {exportResultsJob} from './abilities.ts'
 import {compliancePaths} from './addresses.ts'
 import {hasRoleBeyondSingleRecord} from './compliance-roles.ts'
@@ -39,7 +39,7 @@ import {
   toResultListQuery,
 } from './result-list.ts'
 import {buildResultViewContext} from './result-view.ts'
-import {openToTokensCondition} from './statement/secrecy.store.ts'
+import {openToTokensCondition, secretResultCondition} from './statement/secrecy.store.ts'
 import {countVisibleUrgentResults, subtractRepeatedRounds} from './urgent-counts.store.ts'
 import {buildVisibleCurrentResultsCondition, narrowVisibleResults} from './visible-results.store.ts'
 
@@ -58,7 +58,7 @@ async function countForList(deps: Deps, ability: Ability, query: ResultListQuery
   return sumResultCounts(listed.counts, query)
 }
 
-async function buildSource({deps, ability, today, purpose}: ListRequest, filter: ResultFilter) {
+async function buildSource({deps, ability, query, today, purpose}: ListRequest, filter: ResultFilter) {
   const {db} = deps
   const readable = await buildVisibleCurrentResultsCondition(db, deps, ability)
   const known = purpose === 'api' ? narrowVisibleResults(readable, openToTokensCondition(db, deps)) : readable
@@ -94,7 +94,12 @@ async function buildSource({deps, ability, today, purpose}: ListRequest, filter:
     return whole.map((row) => ({...row, ...statusOf(row)}))
   }
 
+  // Finding a secret result can mean reading all results, which only what leaves Mukda is worth.
+  const leavesMukda = purpose === 'export' || Boolean(query.print || query.chart)
+  const secret = leavesMukda && narrowVisibleResults(visible, secretResultCondition(db, deps))
+
   return {
+    isSecret: secret && (await countResults(db, secret, params, 1)) > 0,
     withDetails,
     async readPage(position, limit) {
       const from = parseResultCursor(position)
@@ -114,7 +119,7 @@ async function buildSource({deps, ability, today, purpose}: ListRequest, filter:
       const rows = await listResults(db, visible, params, {from: null, limit: Number.MAX_SAFE_INTEGER})
       return columnNames.some((name) => followUpColumns.includes(name)) ? withDetails(rows) : rows
     },
-  } satisfies Omit<ListSource<ListedResult>, 'columns'>
+  } satisfies Omit<OpenedList<ListedResult>, 'columns'>
 }
 
 function buildPageParts(
@@ -181,7 +186,7 @@ export const resultList = defineList<ListedResult>({
     },
   ],
   async open(request) {
-    const {deps, ability, query, today, lang, purpose, t} = request
+    const {deps, ability, query, today, lang, t} = request
     const reading = buildResultViewContext(deps, ability, lang)
     const filter = parseResultFilter(query, reading.catalogue)
     return {
@@ -191,7 +196,7 @@ export const resultList = defineList<ListedResult>({
       href: ({id}) => compliancePaths.result(id),
       search: {hint: 'compliance.result.list.search', isOwn: true},
       filters: () => loadResultFilters(request, reading, filter),
-      notes: purpose === 'page' || query.countBy ? [t('list.covers.readable')] : [],
+      notes: [t('list.covers.readable')],
       page: ({rows, total}) => buildPageParts(request, filter, rows, total),
       exportEventOf: (count) => ({
         type: 'compliance.results.exported',

@@ -6,6 +6,7 @@ import {buildSummaryChart, isComparison, localiseTerms} from './chart.ts'
 import {describeConditions} from './conditions.ts'
 import {type ListView, readArrangedRows} from './list-view.ts'
 import {findReportTitle} from './saved-view.ts'
+import {hasSecretRows, markSecretTitle} from './secrets.ts'
 import {formatFigure, listSummaryNotes} from './summary.page.ts'
 import {summarise} from './summary.ts'
 
@@ -30,7 +31,7 @@ export async function loadChartSlide<Row>(view: ListView<Row>): Promise<ChartSli
   const conditions = await describeConditions(view)
   const report = await findReportTitle(view)
   return {
-    heading: localise(report ?? view.title),
+    heading: markSecretTitle(localise(report ?? view.title), hasSecretRows(source, arranged.rows), t),
     subheading: [
       ...(report ? [localise(view.title)] : []),
       chart.title,

@@ -5,7 +5,7 @@ import {formatDay, isDay} from '#thai'
 import {type FieldDefinition, formModel, type Option} from '#web'
 import {toArrangementParameters, toRangeParameters} from './arrangement.ts'
 import {type Dimension, listColumnDimensions} from './dimensions.ts'
-import {columnFieldPrefix, dateFields, quantityFields, typedEnds} from './filter-fields.ts'
+import {columnFieldPrefix, dateFields, periodFieldPrefix, quantityFields, typedEnds} from './filter-fields.ts'
 import type {ListFilter} from './list.ts'
 import {
   formatGroupHeading,
@@ -136,6 +136,13 @@ function formatOwnDates<Row>({query, request: {today, lang}}: ListView<Row>, fil
   return {...query, ...Object.fromEntries(dates)}
 }
 
+/** Lets a date that stands for a period go on moving with the calendar, unless the reader types another. */
+const listPeriodFields = <Row>({query, request: {today, lang}}: ListView<Row>, filters: readonly ListFilter[]) =>
+  filters.flatMap(({name, kind}) => {
+    const date = kind === 'date' && resolvePeriodEnd(query[name], today, lang)
+    return date ? [[periodFieldPrefix + name, `${query[name]} ${date}`] as const] : []
+  })
+
 export const hasFilterPanel = <Row>({source}: ListView<Row>): boolean =>
   Boolean(source.filters || (source.readAll && source.columns.some(({kind, sortOnly}) => kind || !sortOnly)))
 
@@ -161,7 +168,7 @@ export async function buildFilterForm<Row>(view: ListView<Row>, filters: readonl
     }))
   return {
     action: path,
-    keep: [...ownParameters, ...toArrangementParameters(arrangement)]
+    keep: [...ownParameters, ...toArrangementParameters(arrangement), ...listPeriodFields(view, filters)]
       .filter(([name]) => !edited.includes(name))
       .map(([name, value]) => ({name, value})),
     groups: [

@@ -15,8 +15,10 @@ import {
   withoutEmpty,
 } from './list.ts'
 import {type ArrangedRows, type ListView, needsAllRows, pagingParameters, readArrangedRows} from './list-view.ts'
+import {listNeighbouringPeriods, resolvePeriod} from './periods.ts'
 import {buildRowsTable, buildSortLink} from './rows.page.ts'
 import {findReportTitle, saveViewPath} from './saved-view.ts'
+import {hasSecretRows} from './secrets.ts'
 import {
   buildMeasureMenu,
   buildSummaryTable,
@@ -125,6 +127,15 @@ function listArrangementChips<Row>({
   ])
 }
 
+/** Links to the same question about other periods. */
+function listPeriodLinks<Row>({arrangement: {ranges}, linkTo, request: {t, today}}: ListView<Row>) {
+  const range = ranges.find(({period}) => period)
+  return (range?.period ? listNeighbouringPeriods(range.period) : []).map((period) => ({
+    label: t(`list.period.${period}`),
+    href: linkTo({ranges: ranges.map((it) => (it === range ? {...it, ...resolvePeriod(period, today), period} : it))}),
+  }))
+}
+
 /** Adds the arrangement to the links that lead to the same list, such as its years and tabs. */
 function keepArrangement<Row, Link extends {href: string}>(view: ListView<Row>, links?: readonly Link[] | null) {
   const parameters = toArrangementParameters(view.arrangement)
@@ -144,7 +155,7 @@ const linkToUnfiltered = <Row>({path, ownParameters}: ListView<Row>, filters: re
 
 function buildEmptyState<Row>(view: ListView<Row>, {empty}: ListPageParts, isFiltered: boolean) {
   const {t} = view.request
-  if (view.problems.length > 0) return {why: t('list.refusedFilter'), todo: null, action: null}
+
   return {todo: null, action: null, ...(isFiltered ? {why: t('list.noneMatch')} : (empty ?? {why: t('list.none')}))}
 }
 
@@ -175,7 +186,7 @@ function buildOutputs<Row>(view: ListView<Row>, hasContent: boolean, total: numb
     export:
       hasContent && canExportList(list, request)
         ? {
-            href: withQuery(`${path}/export.xlsx${parameters}`, {report: isTable ? request.query.report : null}),
+            href: withQuery(`${path}/export.xlsx${parameters}`, {report: request.query.report}),
             count: isTable ? null : total,
           }
         : null,
@@ -207,15 +218,22 @@ export async function buildListPage<Row>(view: ListView<Row>) {
   const above = [...(parts.above ?? []), ...(report ? [{label: view.title, href: view.path}] : [])]
   const table =
     summary && arranged && (total || summary.down.keys.length > 0) ? buildSummaryTable(view, summary, arranged) : null
-  const lead = isNarrowed && total !== null ? t('list.selected', {count: total}) : (parts.lead ?? null)
+  const usualLead = isNarrowed && total !== null ? t('list.selected', {count: total}) : (parts.lead ?? null)
+  const lead = problems.length > 0 ? t('list.refusedFilter') : usualLead
   const totals = arranged && !summary ? listRowTotals(view, arranged) : []
   const links = withoutEmpty(parts.links)
   const hasContent = table !== null || rows.length > 0
   const hasTools = hasContent || chips.length > 0 || problems.length > 0 || Boolean(source.filters)
   const isPartial = !summary && pager.more
+  const isSecret = hasContent && hasSecretRows(source, summary && arranged ? arranged.rows : rows)
   return {
     ...parts.slots,
     ...pageHead(report ?? view.title, ...above),
+    secret: isSecret && {
+      without: source.isSecretRow ? withQuery(view.linkTo(), {'is.secret': 'no'}) : null,
+    },
+    printedHead: [...(report ? [view.title] : []), t('chart.madeOn', {day: view.request.today})].join(' · '),
+    periods: listPeriodLinks(view),
     hasLead: !summary && (lead !== null || totals.length > 0),
     lead: summary ? null : lead,
     totals,
@@ -261,6 +279,6 @@ export async function buildListPage<Row>(view: ListView<Row>) {
     printedRows: isPartial
       ? t(total === null ? 'list.printedSome' : 'list.printedOf', {shown: rows.length, total: total ?? 0})
       : null,
-    empty: hasContent ? null : buildEmptyState(view, parts, active.length > 0),
+    empty: hasContent || problems.length > 0 ? null : buildEmptyState(view, parts, active.length > 0),
   }
 }

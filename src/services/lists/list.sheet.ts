@@ -5,7 +5,7 @@ import type {ExportCellValue, NumberFormat} from '#lib/sheets'
 import {buildSheetCell} from './cells.ts'
 import {buildSummaryChart} from './chart.ts'
 import {describeConditions} from './conditions.ts'
-import {canExportList, type List, type ListRequest} from './list.ts'
+import {canExportList, type List, type ListRequest, withoutEmpty} from './list.ts'
 import {type ListColumn, toPlainNumber} from './list-column.ts'
 import {buildListExportEvent} from './list-export.store.ts'
 import {
@@ -21,6 +21,7 @@ import {
   rowBatchSize,
 } from './list-view.ts'
 import {findReportTitle} from './saved-view.ts'
+import {hasSecretRows, markSecretTitle} from './secrets.ts'
 import type {SpreadsheetExport, SpreadsheetExportLoader} from './sheet.ts'
 import {
   formatKeyLabel,
@@ -74,7 +75,7 @@ async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Ro
     rows,
     count: rows.length,
     notes: [
-      `${(await findReportTitle(view)) ?? view.title} · ${formatSummaryTitle(view, summary)}`,
+      withoutEmpty([await findReportTitle(view), view.title, formatSummaryTitle(view, summary)]).join(' · '),
       ...(await describeConditions(view)),
       ...listSummaryNotes(view, summary, arranged),
       ...(view.source.notes ?? []),
@@ -108,7 +109,8 @@ export async function buildListSheet<Row>(
   const {t, today, deps} = request
   const columns = arrangement.countBy.length > 0 ? [] : listExportedColumns(opened)
   const names = columns.map(({name}) => name)
-  const arranged = needsAllRows(opened) ? await readArrangedRows(opened, columns) : null
+  const mustFindSecrets = source.isSecretRow && source.readAll
+  const arranged = needsAllRows(opened) || mustFindSecrets ? await readArrangedRows(opened, columns) : null
   const summary = arranged && summarise(source, arranged.rows, arrangement, today)
   const disclosed: Row[] = []
   async function* listRows() {
@@ -122,25 +124,28 @@ export async function buildListSheet<Row>(
   }
   const columnNames = [...new Set([...names, ...(arranged?.columnNames ?? [])])]
   const {exportEvents} = source
+  const report = await findReportTitle(opened)
+  const isSecret = hasSecretRows(source, arranged?.rows ?? [])
+  const content = summary
+    ? await buildSummaryContent(opened, summary, arranged)
+    : {
+        headings: columns.map(({label}) => label),
+        widths: columns.map(({kind, width}) => (kind ? 18 : width === 'nowrap' ? 20 : 40)),
+        // A number with a `format` of its own may be a year, which must have no separator.
+        numberFormats: columns.map((it) => (it.format && it.kind !== 'money' ? undefined : chooseNumberFormat(it))),
+        rows: listRows(),
+        count: arranged?.rows.length ?? null,
+        notes: [...(report ? [title] : []), ...(await describeConditions(opened)), ...(source.notes ?? [])],
+        keepsStoredValues: source.keepsStoredValues ?? false,
+      }
   return {
-    name: `${title} ${today}`,
+    ...content,
+    name: `${markSecretTitle(report?.replace(/[\\/]/g, '-') ?? title, isSecret, t)} ${today}`,
     sheet: (!summary && source.sheetName) || title,
+    notes: [...(isSecret ? [t('list.secret.note')] : []), ...content.notes],
     eventOf: exportEvents
       ? () => exportEvents({rows: summary ? arranged.rows : disclosed, columnNames})
       : (source.exportEventOf ?? (await buildListExportEvent(deps.db, 'list.exported', {list: t(list.title)}))),
-    ...(summary
-      ? await buildSummaryContent(opened, summary, arranged)
-      : {
-          headings: columns.map(({label}) => label),
-          widths: columns.map(({kind, width}) => (kind ? 18 : width === 'nowrap' ? 20 : 40)),
-          // A number with a `format` of its own may be a year, which must have no separator.
-          numberFormats: columns.map((it) => (it.format && it.kind !== 'money' ? undefined : chooseNumberFormat(it))),
-          rows: listRows(),
-          count: arranged?.rows.length ?? null,
-          // An import reads a workbook with stored values, so it gets no rows of conditions.
-          notes: [...(source.keepsStoredValues ? [] : await describeConditions(opened)), ...(source.notes ?? [])],
-          keepsStoredValues: source.keepsStoredValues ?? false,
-        }),
   }
 }
 

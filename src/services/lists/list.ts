@@ -120,6 +120,10 @@ export type OpenedList<Row> = ListSource<Row> & {
    * To group or filter by `column` is to ask for them.
    */
   uncounted?: {column: string; label: string; test(row: Row): boolean}
+  /** Marks the page, printout, chart and workbook as secret. */
+  isSecret?: boolean
+  /** Marks them as secret only if they have such a row, and lets the reader leave these rows out. */
+  isSecretRow?(row: Row): boolean
   /** What a reader must know to understand the figures. Page, chart and workbook show these notes. */
   notes?: readonly string[]
   page?(shown: {rows: readonly Row[]; total: number | null; isPlain: boolean}): Awaitable<ListPageParts>

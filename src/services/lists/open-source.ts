@@ -3,6 +3,7 @@ import {cachedQuery} from '#core'
 import {hasColumnRange, listFilteredColumnNames} from './arrangement.ts'
 import type {List, ListQuery, ListRequest, OpenedList} from './list.ts'
 import type {ListColumn} from './list-column.ts'
+import {withSecretColumn} from './secrets.ts'
 
 function findLiftedDefaults<Row>(
   {liftedDefaults = {}}: List<Row>,
@@ -44,11 +45,9 @@ export async function openListSource<Row>(
   request: ListRequest,
   parent: unknown,
 ): Promise<OpenedList<Row>> {
-  const source = await openWithoutLiftedDefaults(list, request, parent)
-  const {purpose, query, t} = request
-  // An import reads a workbook of rows, which must therefore end with its last row.
-  const takesNote = purpose === 'page' || Boolean(query.countBy)
-  if (!list.coverage || !takesNote || (await seesWholeProvince(request, list.coverage.wholeFor))) return source
+  const {t} = request
+  const source = withSecretColumn(await openWithoutLiftedDefaults(list, request, parent), t)
+  if (!list.coverage || (await seesWholeProvince(request, list.coverage.wholeFor))) return source
   return {
     ...source,
     notes: [...(source.notes ?? []), t(list.coverage.note)],

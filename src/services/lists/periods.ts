@@ -64,6 +64,18 @@ export const isPeriod = (name: string): name is Period => Object.hasOwn(periods,
 
 export const isOpenPeriod = (period: Period): boolean => ['past', 'pastOrNext90Days', 'future'].includes(period)
 
+const usualPeriods: readonly Period[] = [
+  'thisQuarter',
+  'lastQuarter',
+  'thisFiscalYear',
+  'lastFiscalYear',
+  'last3FiscalYears',
+]
+
+/** Lists the periods that a reader is likely to ask about next. A period that looks ahead has none. */
+export const listNeighbouringPeriods = (period: Period): readonly Period[] =>
+  /^(this|last)/.test(period) ? usualPeriods.filter((other) => other !== period) : []
+
 export const resolvePeriod = (period: Period, today: Day): DayRange => periods[period](today)
 
 /** If a list's own date filter holds the name of a period, returns its last day as it would be typed. */

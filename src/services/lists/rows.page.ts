@@ -27,6 +27,8 @@ export function buildRowsTable<Row>(view: ListView<Row>, rows: readonly Row[]) {
     const href = source.href?.(row) ?? null
     const cells = columns.map(({column, under}, index) => {
       const cell = buildPageCell(column, under, row, request)
+      if (index === 0 && source.isSecretRow?.(row))
+        cell.lines = [{text: request.t('list.secret.mark'), tone: 'attention'}, ...cell.lines]
       return Object.assign(cell, {rowHref: index === 0 ? href : null})
     })
     const actions = withoutEmpty(source.rowActions?.(row)).map((action) =>

@@ -44,6 +44,8 @@ export function listSummaryNotes<Row>(view: ListView<Row>, summary: Summary<Row>
   const {count, figures} = summary.cellAt(null)
   const inGroups = (axis: Axis<Row>, index: number) =>
     axis.keys.reduce((sum, key) => sum + (index === 0 ? summary.totalsAt(key) : summary.totalsAt(null, key)).count, 0)
+  const {uncounted} = view.source
+  const included = uncounted && !view.arrangement.uncounted ? rows.filter(uncounted.test).length : 0
   const measures = listShownMeasures(view, summary)
   // The further sums of a table are mostly parts of its first, and would repeat the same gaps.
   const explained = new Set([...measures.slice(0, 1), ...view.arrangement.countBy].map(({column}) => column))
@@ -54,7 +56,8 @@ export function listSummaryNotes<Row>(view: ListView<Row>, summary: Summary<Row>
       return missing ? t('list.lacksValues', {figure: formatMeasureLabel(measure, t), count: missing}) : []
     }),
     ...(summary.axes.some((axis, index) => inGroups(axis, index) > count) ? [t('list.countedOnce')] : []),
-    ...(leftOut > 0 ? [t('list.uncounted.note', {count: leftOut, what: view.source.uncounted?.label ?? ''})] : []),
+    ...(leftOut > 0 ? [t('list.uncounted.note', {count: leftOut, what: uncounted?.label ?? ''})] : []),
+    ...(included > 0 ? [t('list.uncounted.included', {count: included, what: uncounted?.label ?? ''})] : []),
   ]
 }
 
@@ -79,6 +82,14 @@ export const listCutNotes = <Row>({down, across}: Summary<Row>, t: Translate): s
     ? [t('list.tableCut', {lines: maxLines, columns: maxColumns})]
     : []
 
+/** Only nothing is 0% and only everything is 100%. */
+function formatShare(count: number, all: number): string | null {
+  if (all === 0) return null
+  const percent = Math.round((count / all) * 100)
+  if (percent === 0 && count > 0) return '<1%'
+  return percent === 100 && count < all ? '>99%' : `${percent}%`
+}
+
 export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row>, arranged: ArrangedRows<Row>) {
   const {arrangement, linkTo} = view
   const {t} = view.request
@@ -97,8 +108,11 @@ export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row
     const measure = measures[index]
     const figure = totals.figures[index]
     if (totals.isUnknown) return {label, href, value: null, text: t('list.unknownFigure'), lacks: null}
-    if (!measure || !figure)
-      return {label, href, value: totals.count, text: formatWithCommas(totals.count), lacks: null}
+    if (!measure || !figure) {
+      const {count} = totals
+      const share = across || arrangement.measure ? null : formatShare(count, summary.cellAt(null).count)
+      return {label, href, value: count, text: formatWithCommas(count), lacks: null, share}
+    }
     const lacks = figure.missing > 0 && figure.value !== null ? t('list.lacks', {count: figure.missing}) : null
     return {label, href, value: figure.value, text: formatFigure(measure, figure, t), lacks}
   }

@@ -88,7 +88,7 @@ function listEmptyPeriods<Row>(
   {column, periodOf}: Dimension<Row>,
   rows: readonly Row[],
   {ranges, selections}: Arrangement<Row>,
-  today: Day,
+  {today, completeFrom}: {today: Day; completeFrom: Day | undefined},
 ): string[] {
   if (!periodOf || selections.some(({dimension}) => dimension.column === column)) return []
   const range = ranges.find((each) => each.column === column && !(each.period && isOpenPeriod(each.period)))
@@ -101,7 +101,9 @@ function listEmptyPeriods<Row>(
     if (!first || day < first) first = day
     if (!last || day > last) last = day
   }
-  return first && last ? listPeriodsBetween(periodOf, first, last) : []
+  // A single old record would otherwise bring a line for every period before the records begin.
+  if (first && completeFrom && !range?.from && first < completeFrom) first = completeFrom
+  return first && last && first <= last ? listPeriodsBetween(periodOf, first, last) : []
 }
 
 /** With more values than this across the top, the table is turned if that makes it narrower. */
@@ -129,6 +131,7 @@ export function summarise<Row>(
   arrangement: Arrangement<Row>,
   today: Day,
 ): Summary<Row> | null {
+  const {completeFrom} = source
   const measures = listTableMeasures(source, arrangement)
   const groupBy = (some: readonly Row[], dimension: Dimension<Row>) =>
     Map.groupBy(some, (row) => getRowGroupKey(dimension, row))
@@ -139,7 +142,7 @@ export function summarise<Row>(
     const samples = [...groups.values()].flatMap(([row]) => row ?? [])
     const known = [
       ...groups.keys().filter(isKnownGroupKey),
-      ...listEmptyPeriods(dimension, samples, arrangement, today),
+      ...listEmptyPeriods(dimension, samples, arrangement, {today, completeFrom}),
     ]
     const keys = dimension.periodOf ? [...new Set(known)].sort() : sortDistinctColumnValues(dimension, known)
     const size = (key: string) =>
@@ -162,7 +165,6 @@ export function summarise<Row>(
       .get(secondKey)
     return own ? calculateTotals(own, measures, source) : nothing
   }
-  const {completeFrom} = source
   const firstPeriods = axes.map(({dimension}) => completeFrom && dimension.periodOf?.(completeFrom))
   const isBeforeRecords = (key: string | null, index: number) =>
     key !== null && isKnownGroupKey(key) && key < (firstPeriods[index] ?? '')

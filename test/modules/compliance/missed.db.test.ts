@@ -5,9 +5,9 @@ import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {serve, testDeps} from '../../support/app.ts'
-import {parseSheet} from '../../support/formats/sheet.ts'
 import {readListedResults} from '../../support/modules/compliance/results.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
+import {parseListWorkbook} from '../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
 import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
@@ -80,7 +80,7 @@ test('departures from practice are counted and listed separately from breaches',
 test('the workbook, checks of earlier dates and a result’s history also mark departures from practice', async (t) => {
   const {deps, hr, cookie, id} = await strictOffice(t)
   const file = await fetch(`${hr.url}/compliance/results/export.xlsx?outcome=breached`, {headers: {cookie}})
-  const {rows} = await parseSheet(new Uint8Array(await file.arrayBuffer()))
+  const {rows} = await parseListWorkbook(new Uint8Array(await file.arrayBuffer()))
   t.deepEqual(Object.fromEntries(rows.slice(1).map(({cells}) => [cells[0], cells[2]])), {
     'นายห้าเดือน ทดสอบ': missed,
     'นายเจ็ดเดือน ทดสอบ': breach,

@@ -6,10 +6,9 @@ import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {countQueries} from '../../support/databases/queries.ts'
-import {parseSheet} from '../../support/formats/sheet.ts'
 import {readListedResults, type ShownResult} from '../../support/modules/compliance/results.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
-import {readAllRows} from '../../support/pages/list-rows.ts'
+import {parseListWorkbook, readAllRows} from '../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {changeOfficial, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
@@ -231,7 +230,7 @@ test('the authority and severity filters apply to the list, its count, its pagin
     t.deepEqual(await readAllRows(client, path), expected, question)
     t.is((await client.getJson(path)).json().total, expected.length, question)
     const response = await fetch(`${client.url}/compliance/results/export.xlsx?${question}`, {headers: {cookie}})
-    const {rows} = await parseSheet(new Uint8Array(await response.arrayBuffer()))
+    const {rows} = await parseListWorkbook(new Uint8Array(await response.arrayBuffer()))
     t.is(rows.length, expected.length + 1, question)
   }
   const model = (await client.getJson('/compliance/results?authority=civil-service&severity=high&q=a')).json()
@@ -299,7 +298,7 @@ test('the workbook contains what the list shows, and the audit trail records who
   const items = await readListedResults(client, '/compliance/results?outcome=breached')
   const response = await fetch(`${client.url}/compliance/results/export.xlsx?outcome=breached`, {headers: {cookie}})
   t.is(response.headers.get('content-type'), 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet')
-  const {rows} = await parseSheet(new Uint8Array(await response.arrayBuffer()))
+  const {rows} = await parseListWorkbook(new Uint8Array(await response.arrayBuffer()))
   t.is(rows.length, items.length + 1)
   t.false(JSON.stringify(rows).includes('2523'))
   const events = await deps.db

@@ -240,7 +240,7 @@ test('an export that follows from a list’s columns is in the reader’s langua
   const {items, export: link} = (await client.getJson('/audit/engagements?lang=en')).json()
   const [headings = '', ...lines] = (await downloadWorkbookAsCsv(client, link.href)).text.split('\n')
   t.notRegex(headings, /[ก-๙]/)
-  t.is(lines.length, items.length)
+  t.is(lines.filter((line) => /^[^*,]/.test(line) && !line.startsWith('"*')).length, items.length)
   for (const {number, kind, state} of items)
     t.true(lines.some((line) => [number, kind, state].every((cell) => line.includes(cell))))
   t.is((await client.getJson('/trail?type=audit.engagements.exported')).json().items.length, 1)

@@ -1,4 +1,5 @@
 import type {Client} from '../app.ts'
+import {parseSheet} from '../formats/sheet.ts'
 
 type Item = {id?: string; href: string | null; name?: string}
 
@@ -35,3 +36,9 @@ export function cellOf({cells}: {cells: ListCell[]}, name: string): ListCell {
 /** Returns all that a row shows, as one text. */
 export const rowText = ({cells}: {cells: ListCell[]}): string =>
   cells.flatMap(({text, lines}) => [text, ...lines.map((line) => line.text)]).join(' | ')
+
+/** Reads a list's workbook without the notes under its rows. */
+export async function parseListWorkbook(bytes: Uint8Array) {
+  const {rows} = await parseSheet(bytes)
+  return {rows: rows.filter(({cells: [first]}) => !String(first).startsWith('* '))}
+}

@@ -59,7 +59,10 @@ const resolution = resolutionItem
   })
   .meta({id: 'Resolution'})
 
-const presentResolutionItem = (row: Omit<ResolutionRow, 'kind'>, t: Translate): z.output<typeof resolutionItem> => ({
+const presentResolutionItem = (
+  row: Omit<ResolutionRow, 'kind' | 'secrecy' | 'committeeKind'>,
+  t: Translate,
+): z.output<typeof resolutionItem> => ({
   id: row.id,
   href: agendaItemPath({id: row.itemId, meetingId: row.meetingId}),
   title: row.title,

@@ -32,7 +32,7 @@ function selectResolutions(db: Reader, ability: Ability, question: ResolutionQue
     .select(['resolution.instead', 'resolution.way', 'resolution.resolvedOn', 'resolution.committeeId'])
     .select(['resolution.votesFor', 'resolution.votesAgainst', 'resolution.abstained'])
     .select(['agendaItem.title', 'agendaItem.kind', 'meeting.number', 'meeting.year'])
-    .select('committee.name as committeeName')
+    .select(['agendaItem.secrecy', 'committee.name as committeeName', 'committee.kind as committeeKind'])
     .where(visible(ability, 'read', 'Resolution', 'resolution'))
   if (committeeId !== undefined) query = query.where('resolution.committeeId', '=', committeeId)
   if (kind !== undefined) query = query.where('agendaItem.kind', '=', kind)
@@ -108,6 +108,7 @@ const selectVisibleTasks = (db: Reader, ability: Ability) =>
     .innerJoin('committee', 'committee.id', 'resolutionTask.committeeId')
     .selectAll('resolutionTask')
     .select(['agendaItem.title', 'agendaItem.meetingId', 'resolution.resolvedOn', 'committee.name as committeeName'])
+    .select(['agendaItem.secrecy', 'committee.kind as committeeKind'])
     .where(tasksReadableCondition(ability))
 
 /** Lists tasks by due date, with tasks that have no due date last. */

@@ -13,3 +13,7 @@ export const buildRegisterTabs = (current: string, t: Translate) =>
     {label: t('resolutions.title'), href: resolutionsPath},
     {label: t('resolutions.tasks.title'), href: resolutionTasksPath},
   ].map((tab) => ({...tab, current: tab.href === current}))
+
+/** The mere existence of a fact-finding committee reveals a disciplinary case. */
+export const isSecretMatter = ({secrecy, committeeKind}: {secrecy: string; committeeKind: string}): boolean =>
+  secrecy !== 'open' || committeeKind === 'fact-finding'

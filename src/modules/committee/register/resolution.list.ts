@@ -17,7 +17,7 @@ import {resolutionSubject} from '../resolution/resolution.ts'
 import {formatResolutionText, hasVoteCount} from '../resolution/resolution-wording.ts'
 import {earliestMeetingDatesSource} from '../statistics/statistics.store.ts'
 import {type ResolutionRow, visibleResolutions} from './register.store.ts'
-import {buildRegisterTabs, resolutionsPath} from './register.ts'
+import {buildRegisterTabs, isSecretMatter, resolutionsPath} from './register.ts'
 
 const outcomeLabels: Record<string, string> = {
   carried: 'resolutions.carried',
@@ -99,6 +99,7 @@ export const resolutionList = defineList<ResolutionRow>({
       shown: ['title', 'text', 'committee', 'meeting', 'resolvedOn', 'outcome'],
       readAll: () => read({limit: Number.MAX_SAFE_INTEGER}),
       readPage: pageByDate('after', read, ({resolvedOn}) => resolvedOn),
+      isSecretRow: isSecretMatter,
       href: ({itemId, meetingId}) => agendaItemPath({id: itemId, meetingId}),
       search: {hint: searchesPeople ? 'resolutions.searchPeopleHelp' : 'resolutions.searchHelp', isOwn: true},
       filters: async () => [

@@ -21,7 +21,13 @@ import {resolutionSubject} from '../resolution/resolution.ts'
 import {earliestMeetingDatesSource} from '../statistics/statistics.store.ts'
 import {classifyTaskTimeliness, taskTimelinessStatuses} from '../statistics/statistics.ts'
 import {listVisibleResolutionTasks, type ResolutionTaskRow} from './register.store.ts'
-import {buildRegisterTabs, resolutionsPath, resolutionTaskPath, resolutionTasksPath} from './register.ts'
+import {
+  buildRegisterTabs,
+  isSecretMatter,
+  resolutionsPath,
+  resolutionTaskPath,
+  resolutionTasksPath,
+} from './register.ts'
 
 /** `hasOwner` is false if nobody is reminded of the task, because its owner is unknown to Mukda or has left. */
 type Row = ResolutionTaskRow & {hasOwner?: boolean}
@@ -135,6 +141,7 @@ export const resolutionTaskList = defineList<Row>({
           hasOwner: isOwnerKnownUnitOrOfficial(row) && !departed.has(row.ownerOfficialId ?? ''),
         }))
       },
+      isSecretRow: isSecretMatter,
       href: ({id}) => assignedTaskPath(id),
       rowActions: (row) =>
         row.doneOn === null && can(ability, 'edit', resolutionSubject, row)

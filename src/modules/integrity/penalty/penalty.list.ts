@@ -46,6 +46,7 @@ export const penaltyList = defineList<OrderedPenalty>({
     ],
     readAll: () => listOrderedPenalties(db, ability),
     href: ({docket}) => docketPath(docket.id),
+    isSecret: true,
     uncounted: {column: 'standing', label: t('dockets.penalties.uncounted'), test: ({stands}) => !stands},
     notes: [t('dockets.list.onlyReadable')],
     page: () => ({above: [{label: t('docket.cases'), href: disciplinaryCasesPath}]}),

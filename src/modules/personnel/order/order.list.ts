@@ -106,7 +106,7 @@ function buildColumns(t: Translate): ListColumn<ListedOrder>[] {
     {name: 'effectiveOn', label: t('order.effectiveOn'), kind: 'day', value: (row) => row.effectiveOn},
     {
       name: 'people',
-      label: t('order.people'),
+      label: t('order.list.people'),
       kind: 'number',
       value: (row) => row.people ?? null,
       sortOnly: true,
@@ -200,6 +200,7 @@ export const orderList = defineList<ListedOrder>({
       },
       withDetails: (rows, columnNames) => withDetails(db, ability, rows, columnNames),
       href: ({id}) => orderPath(id),
+      isSecretRow: ({secret}) => secret === 1,
       search: {hint: 'order.search', isOwn: true},
       filters: () => loadFilters(request, filter),
       uncounted: {

@@ -3,7 +3,6 @@ import type {Role} from '#core'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
 import {countQueries} from '../../../support/databases/queries.ts'
-import {parseSheet} from '../../../support/formats/sheet.ts'
 import {
   type Fields,
   insertOfficialFromForm,
@@ -12,7 +11,7 @@ import {
 import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
-import {cellOf, type ListCell} from '../../../support/pages/list-rows.ts'
+import {cellOf, type ListCell, parseListWorkbook} from '../../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {listTodayRows} from '../../../support/services/tasks.ts'
 import {checkAndListRuleResults} from '../../../sweeps/duties/scenarios.ts'
@@ -143,7 +142,7 @@ test('the probation calendar shows counts per unit and can be filtered by unit, 
   const narrowed = `${path}?unit=${id(labour)}`
   t.deepEqual(names((await client.getJson(narrowed)).json()), ['แรงงาน'])
   const file = await fetch(`${client.url}${path}/export.xlsx?unit=${id(labour)}`, {headers: {cookie}})
-  const {rows} = await parseSheet(new Uint8Array(await file.arrayBuffer()))
+  const {rows} = await parseListWorkbook(new Uint8Array(await file.arrayBuffer()))
   t.is(rows.length, 2)
   t.is(rows[1]?.cells[0], 'นายแรงงาน ใจดี')
 })

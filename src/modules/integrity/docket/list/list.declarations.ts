@@ -27,6 +27,7 @@ const describeDocketRows = async (request: ListRequest): Promise<OpenedList<List
   columns: buildDocketColumns(await unitDirectory(request.deps.db), request),
   shown: ['title', 'category', 'reference', 'accused', 'receivedOn', 'stage'],
   href: ({id}) => docketPath(id),
+  isSecret: true,
 })
 
 function buildPageParts({ability, t}: ListRequest, path: string, searched: string) {

@@ -2,11 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {newId} from '#lib'
 import {countQueries} from '../../../../support/databases/queries.ts'
-import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/modules/audit/auditables.ts'
-import {type ListCell, rowText} from '../../../../support/pages/list-rows.ts'
+import {type ListCell, parseListWorkbook, rowText} from '../../../../support/pages/list-rows.ts'
 
 const list = '/audit/universe'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -31,7 +30,7 @@ async function allPages(who: TestPersonWithClient, from: string): Promise<Item[]
 /** The cells of the exported workbook, without its headings. */
 async function exported({client, cookie}: TestPersonWithClient, path: string) {
   const response = await fetch(client.url + path, {headers: {cookie}})
-  const {rows} = await parseSheet(Buffer.from(await response.arrayBuffer()))
+  const {rows} = await parseListWorkbook(Buffer.from(await response.arrayBuffer()))
   return rows.slice(1).map(({cells}) => cells)
 }
 

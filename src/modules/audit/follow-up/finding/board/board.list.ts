@@ -170,8 +170,7 @@ export const findingList = defineList<ListedFinding>({
     const units = await listInspectableAuditUnitIds(deps.db, ability)
     const {id: unitId} = await requireOwnAuditUnit(deps.db, ability, 'inspect', 'Finding')
     const filter = readBoardFilter(query)
-    // The import of findings reads the workbook of rows, which must therefore end with its last row.
-    const needsNotes = (filter.state === 'all' || filter.state === 'closed') && (purpose !== 'export' || query.countBy)
+    const needsNotes = filter.state === 'all' || filter.state === 'closed'
     const withTexts = purpose === 'export' || Object.keys(query).some((name) => /^(columns|show\.)/.test(name))
     const source = await buildFindingsListSource(request, units, filter, withTexts)
     const isWhole = boardQueryParams(filter, 'order').length === 0
