@@ -94,7 +94,7 @@ async function buildSource({deps, ability, query, today, purpose}: ListRequest, 
     return whole.map((row) => ({...row, ...statusOf(row)}))
   }
 
-  // Finding a secret result can mean reading all results, which only what leaves Mukda is worth.
+  // The search for a secret result can read all results, so the usual page goes without it.
   const leavesMukda = purpose === 'export' || Boolean(query.print || query.chart)
   const secret = leavesMukda && narrowVisibleResults(visible, secretResultCondition(db, deps))
 

@@ -82,7 +82,7 @@ export const listCutNotes = <Row>({down, across}: Summary<Row>, t: Translate): s
     ? [t('list.tableCut', {lines: maxLines, columns: maxColumns})]
     : []
 
-/** Only nothing is 0% and only everything is 100%. */
+/** Rounding never turns a small share into 0%, or a large one into 100%. */
 function formatShare(count: number, all: number): string | null {
   if (all === 0) return null
   const percent = Math.round((count / all) * 100)

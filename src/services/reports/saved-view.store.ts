@@ -1,6 +1,6 @@
 import {type Ability, type Reader, visible} from '#core'
 
-/** Lists the reader's own views and those shared with him. Nobody could change a view of a closed account, so it is left out. */
+/** Lists the reader's own and shared views. Those of closed accounts are left out, because nobody could change them. */
 export const listSavedViews = (db: Reader, ability: Ability) =>
   db
     .selectFrom('savedList')

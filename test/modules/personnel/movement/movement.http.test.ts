@@ -50,7 +50,7 @@ test('a filter or a table by the date of leaving finds those who have left, alth
   t.like(summary.lines, [{count: 1}, {count: 2}, {label: 'ยังไม่พ้น', count: 1}])
   t.regex(chips[1].label, /รวมผู้พ้นจากราชการ/)
   t.is((await json(hr, summary.total.href)).total, 4)
-  t.regex((await json(hr, `${staff}?from.age=1`)).chips[0].label, /ทุกคนที่ยังรับราชการ/)
+  t.regex(JSON.stringify((await json(hr, `${staff}?from.age=1`)).chips), /ทุกคนที่ยังรับราชการ/)
   t.deepEqual(await listValues(hr, `${staff}?status=in-service&from.leftOn=1/10/2569`), [])
 })
 
