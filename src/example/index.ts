@@ -1,7 +1,9 @@
 // The example province. It is written through the same actions as the pages, so it obeys every rule that they do.
 import type {Deps, Listener} from '#core'
 import {getBackdatedDemoTimestamp} from './acting.ts'
+import {seedAnnualReports} from './audit/annual-report.ts'
 import {demo as audit} from './audit/index.ts'
+import {assignDemoMemorandumNumbers} from './audit/memorandum-numbers.ts'
 import {demo as committee} from './committee/index.ts'
 import {demo as compliance} from './compliance/index.ts'
 import {demo as control} from './control/index.ts'
@@ -26,7 +28,11 @@ export const exampleSeedSteps = {
   settings,
   personnel,
   audit,
-  quality,
+  async quality(deps: Deps) {
+    await quality(deps)
+    await seedAnnualReports(deps)
+    await assignDemoMemorandumNumbers(deps)
+  },
   committee,
   performance,
   async salary(deps: Deps) {

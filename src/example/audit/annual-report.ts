@@ -1,4 +1,4 @@
-// The example unit's report for a past year.
+// The example unit's reports for past years.
 
 import type {Deps} from '#core'
 import {listOpenAuditUnits} from '#modules/audit'
@@ -11,23 +11,24 @@ import {annualReports} from '#modules/audit/follow-up/annual-report/annual-repor
 import {resolveAnnualReport} from '#modules/audit/follow-up/annual-report/annual-report.texts.ts'
 import {writtenAnnualReportParts} from '#modules/audit/follow-up/annual-report/annual-report.ts'
 import {signApprovalRequest} from '#services/approvals'
-import {addDays, fiscalYearStart} from '#thai'
+import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {createBackdatedRunner} from '../acting.ts'
-import type {DatedStep} from './engagement-scenario.ts'
 import {annualReportText as text} from './texts/index.ts'
-import {seedTortCases} from './torts.ts'
 
-/**
- * Returns the steps that write, submit and note the annual report. Returns no steps if their dates are still in the
- * future.
- */
-export function annualReportSteps(deps: Deps, year: number): DatedStep[] {
-  const sent = addDays(fiscalYearStart(year + 1), 40)
-  const decided = addDays(sent, 6)
-  if (decided > deps.clock.today()) return []
-  let approvalRequestId = ''
-  const propose = () =>
-    createBackdatedRunner(deps, sent)('chief-auditor', async (tx, then) => {
+/** Lists the last two fiscal years with the dates of their reports, unless those dates are still in the future. */
+export const listAnnualReportDates = (today: Day) =>
+  [2, 1]
+    .map((ago) => {
+      const year = fiscalYearOf(today) - ago
+      const sent = addDays(fiscalYearStart(year + 1), 40)
+      return {year, sent, decided: addDays(sent, 6)}
+    })
+    .filter(({decided}) => decided <= today)
+
+/** A report freezes its figures when it is submitted, so the audits, findings and quality records must be seeded first. */
+export async function seedAnnualReports(deps: Deps): Promise<void> {
+  for (const {year, sent, decided} of listAnnualReportDates(deps.clock.today())) {
+    const requestId = await createBackdatedRunner(deps, sent)('chief-auditor', async (tx, then) => {
       const [unit] = await listOpenAuditUnits(tx.db)
       const id = await createDraftAnnualReport(tx, unit?.id ?? '', year)
       // The auditors add their own assessment to the facts that Mukda proposes.
@@ -37,17 +38,10 @@ export function annualReportSteps(deps: Deps, year: number): DatedStep[] {
         [proposed[part], text[part]].filter(Boolean).join('\n'),
       ])
       await saveAnnualReportText(tx, then, id, {...Object.fromEntries(texts), version: 1})
-      approvalRequestId = await proposeAnnualReport(tx, then, id, {route: 'governor', note: null})
+      return proposeAnnualReport(tx, then, id, {route: 'governor', note: null})
     })
-  const note = () =>
-    createBackdatedRunner(deps, decided)('governor', (tx, then) =>
-      signApprovalRequest(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
+    await createBackdatedRunner(deps, decided)('governor', (tx, then) =>
+      signApprovalRequest(tx, then, requestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
     )
-  return [
-    // Submitting the annual report freezes its statistics. The tort liability cases that it counts must therefore be
-    // seeded first.
-    {on: sent, does: () => seedTortCases(deps, sent)},
-    {on: sent, does: propose},
-    {on: decided, does: note},
-  ]
+  }
 }

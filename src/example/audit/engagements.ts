@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {loadActorByUsername} from '#services/accounts'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
-import {annualReportSteps} from './annual-report.ts'
+import {listAnnualReportDates} from './annual-report.ts'
 import {respondentsByAgency, seedAgencyHeads} from './auditors.ts'
 import {listDistrictRoundSteps} from './district-round.ts'
 import {addDraftReportSteps} from './engagement-drafts.ts'
@@ -40,8 +40,8 @@ export async function seedEngagements(deps: Deps): Promise<void> {
     second: (await loadActorByUsername(deps, 'auditor-2')).officialId ?? '',
   }
   const steps: DatedStep[] = [
-    ...annualReportSteps(deps, year - 2),
-    ...annualReportSteps(deps, year - 1),
+    // The unit brings its tort liability cases up to date for each annual report.
+    ...listAnnualReportDates(today).map(({sent}) => ({on: sent, does: () => seedTortCases(deps, sent)})),
     buildPlanReductionDemoStep(deps, year - 1),
     ...(await listDistrictRoundSteps(deps, year - 1, officials)),
   ]

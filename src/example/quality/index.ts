@@ -23,7 +23,6 @@ import {requireStandardsEdition} from '#modules/quality/standard/standard.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, addMonths, addYears, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {createBackdatedRunner} from '../acting.ts'
-import {assignDemoMemorandumNumbers} from '../audit/memorandum-numbers.ts'
 import {seedNextExternalAssessment} from './next-cycle.ts'
 import {qualityText as text} from './texts/index.ts'
 
@@ -78,7 +77,6 @@ export async function demo(deps: Deps): Promise<void> {
       })
   }
   await seedNextExternalAssessment(deps, addYears(lastFromOutside, 5))
-  await assignDemoMemorandumNumbers(deps)
 }
 
 type SelfAssessmentDates = {year: number; ago: number; on: Day; completedOn: Day}
