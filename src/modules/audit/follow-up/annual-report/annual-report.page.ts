@@ -103,7 +103,9 @@ export function annualReportPage(read: AnnualReportPageData, figures: AnnualAudi
             ),
           ]
         : []),
-      fact(t('annualReport.fact.implemented'), t('annualReport.of', {count: figures.implemented, of: figures.issued})),
+      fact(t('annualReport.fact.implemented'), t('annualReport.of', {count: figures.implemented, of: figures.issued}), {
+        note: t('annualReport.fact.implementedNote'),
+      }),
       ...(figures.unitStatus ?? []).map(({title, text}) => fact(title, text)),
       fact(t('annualReport.fact.open'), String(figures.open)),
     ],

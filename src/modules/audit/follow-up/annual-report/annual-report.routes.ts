@@ -1,11 +1,12 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
+import {differencesNotice, listRecordDecisions, listRequestDifferences} from '#services/approvals'
 import {showIssuedDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {serveList} from '#services/lists'
 import {createFormProposals, listChangedSourceNotes, readProposalAnswers} from '#services/proposed-texts'
 import {createSignerWidgets} from '#services/signatures'
-import {fiscalYearOf} from '#thai'
+import {fiscalYearOf, fiscalYearStart} from '#thai'
 import {
   type Ctx,
   correctionReason,
@@ -19,6 +20,7 @@ import {
   show,
   translatorFor,
 } from '#web'
+import {hasDestroyedEngagements} from '../../disposal/gap.store.ts'
 import {recordAnnualReportFromPaper} from '../../from-paper/annual-report.actions.ts'
 import {reportAcknowledgedOnPaperFields} from '../../from-paper/approval.fields.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
@@ -201,5 +203,23 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const figures = row.figures
     ? readAnnualFigures(row.figures)
     : await calculateAnnualReportFigures(deps, deps.db, row, deps.clock.today())
-  show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, figures, getPageViewerContext(ctx, deps)))
+  show(ctx, deps, 'audit/annual-report/show', {
+    ...annualReportPage(data, figures, getPageViewerContext(ctx, deps)),
+    differences: await loadDifferencesNotice(ctx, deps, row),
+  })
+}
+
+/** Compares a submitted report with today's records, unless some of its audits have been destroyed since. */
+async function loadDifferencesNotice(ctx: Ctx, deps: Deps, row: AnnualAuditReportTable) {
+  const {id, unitId, fiscalYear, figures, version} = row
+  if (!figures) return null
+  const period = {unitId, from: fiscalYearStart(fiscalYear)}
+  const [request] = await listRecordDecisions(deps.db, 'AnnualAuditReport', id)
+  if (!request || (await hasDestroyedEngagements(deps.db, period))) return null
+  const t = translatorFor(ctx)
+  const showsItems = !areMainFindingsWithheld(ctx.state.caller.ability, row)
+  const differences = await listRequestDifferences(deps, deps.db, request)
+  const notice = differencesNotice(differences, {state: 'unsigned', showsItems, action: null, version}, t)
+  // A report that was true when it was noted need not be amended, as the usual text for a signed document demands.
+  return notice && row.state === 'noted' ? {...notice, text: t('annualReport.changedSinceNoted')} : notice
 }
