@@ -22,7 +22,7 @@ export function monitoringPage(read: readonly MonitoredQuarter[], {ability, t, t
   const latest = read.at(-1)
   return {
     title: t('monitoring.title'),
-    lead: t('monitoring.lead', {day: today}),
+    lead: `${t('monitoring.lead', {day: today})} ${t('monitoring.scope')}`,
     ...qualityTabs('monitoring', ability, t),
     charts: [
       ...monitoringMeasureNames.map((measure) => ({
@@ -104,7 +104,7 @@ export function quarterPage({quarter, grounds}: MonitoredQuarter, others: readon
   const minutes = trained.reduce((sum, each) => sum + each.minutes, 0)
   return {
     title: t('monitoring.ofQuarter', {quarter: name}),
-    lead: t('monitoring.days', {from: grounds.conduct.from, to: grounds.conduct.day}),
+    lead: `${t('monitoring.days', {from: grounds.conduct.from, to: grounds.conduct.day})} · ${t('monitoring.scope')}`,
     crumbs: [
       {label: t('quality.nav'), href: qualityPath},
       {label: t('monitoring.title'), href: monitoringPath},

@@ -220,6 +220,7 @@ export function compareWithSelfAssessment(
   if (!self)
     return {ready, result: t('readiness.self.none'), href: assessmentsPath, name: t('assessment.many'), gaps: []}
   const by = requireStandardsEdition(self.edition)
+  const formatScore = (percent: number) => t('readiness.percent', {percent: percent.toFixed(1)})
   const byStandard = Map.groupBy(scores, ({standard}) => standard)
   const gaps = by.standards.flatMap((standard) => {
     const scored = calculateAssessmentResult(byStandard.get(standard.code) ?? [], by.scale)?.percent ?? null
@@ -233,7 +234,7 @@ export function compareWithSelfAssessment(
       label: `${standard.code} ${standard[lang]}`,
       href: readinessPath(standardPath(standard.code), params, today),
       ready: formatReadinessPercent(shown, t),
-      scored: formatReadinessPercent(scored, t),
+      scored: formatScore(scored),
       why: shown < scored ? t('readiness.self.lacks', {lacking}) : t('readiness.self.ahead'),
       points: Math.abs(scored - shown),
     }
@@ -242,7 +243,7 @@ export function compareWithSelfAssessment(
   const overall = calculateAssessmentResult(scores, by.scale)
   return {
     ready,
-    result: [overall && formatReadinessPercent(overall.percent, t), getManuallyEnteredVerdict(self, scores)]
+    result: [overall && formatScore(overall.percent), getManuallyEnteredVerdict(self, scores)]
       .filter(Boolean)
       .join(' · '),
     href: assessmentPath(self.id),
