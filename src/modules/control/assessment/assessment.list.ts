@@ -89,6 +89,7 @@ export const controlAssessmentList = defineList<Row>({
       filters: () => [{name: 'year', label: 'list.relativeYear', options: listRelativeYearOptions(today, t)}],
       shown: ['agency', 'fiscalYear', 'state', 'dueOn', 'submittedOn', 'risks', 'improvements'],
       href: ({id}) => assessmentPath(id),
+      notes: [t('control.onlyRequested')],
       page: () => ({above: [controlHomeCrumb(t)], empty: {why: t('control.none.report')}}),
     }
   },
