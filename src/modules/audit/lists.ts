@@ -7,6 +7,7 @@ import {urgentFindingList} from './follow-up/finding/urgent/urgent.list.ts'
 import {recoveryList} from './follow-up/recovery/recovery.list.ts'
 import {followUpRoundList} from './follow-up/round/round.list.ts'
 import {tortList} from './follow-up/tort/tort.list.ts'
+import {auditorTrainingList} from './planning/auditor/training.list.ts'
 import {charterList} from './planning/charter/audit-charter.list.ts'
 import {coverageList} from './planning/coverage/coverage.list.ts'
 import {longTermPlanList} from './planning/long-term-plan/long-term-audit-plan.list.ts'
@@ -29,4 +30,5 @@ export const lists: List[] = [
   planProgressList,
   longTermPlanList,
   charterList,
+  auditorTrainingList,
 ]

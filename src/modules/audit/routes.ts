@@ -55,6 +55,7 @@ import {tortRoutes} from './follow-up/tort/tort.routes.ts'
 import {fromPaperRoutes} from './from-paper/from-paper.routes.ts'
 import {auditOverviewRoutes} from './overview.routes.ts'
 import {auditorRoutes} from './planning/auditor/auditor.routes.ts'
+import {auditorTrainingList} from './planning/auditor/training.list.ts'
 import {charterRoutes} from './planning/charter/audit-charter.routes.ts'
 import {coverageList} from './planning/coverage/coverage.list.ts'
 import {longTermItemRoutes, longTermPlanRoutes} from './planning/long-term-plan/long-term-audit-plan.routes.ts'
@@ -86,6 +87,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   longTermPlanRoutes(router, deps)
   longTermItemRoutes(router, deps)
   auditorRoutes(router, deps)
+  serveList(router, deps, auditorTrainingList)
   engagementRoutes(router, deps)
   serveList(router, deps, auditorDaysList)
   serveList(router, deps, planProgressList)

@@ -145,7 +145,8 @@ export const damrongtham: Module = {
       'Outing',
     ]
     define.allow('read', 'Reading', {subject: {$in: subjects}})
-    define.allow('read', 'Reading', {type: {$in: ['damrongtham.outside.exported', 'damrongtham.matters.exported']}})
+    const exports = ['damrongtham.outside.exported', 'damrongtham.matters.exported', 'damrongtham.referrals.exported']
+    define.allow('read', 'Reading', {type: {$in: exports}})
   },
   // The centre's calendar leaves out the answers that agencies owe.
   calendar: {deadline: (task) => (task.label.key.startsWith('link.tile.') ? null : defaultDeadlineLabel(task))},

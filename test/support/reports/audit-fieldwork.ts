@@ -90,6 +90,11 @@ async function readPlanItems(db: Db) {
 }
 
 export const fieldworkReports: ExpectedReports = {
+  'engagement.reports.underWay': {
+    account,
+    calculate: async (db) =>
+      (await readCounted(db)).filter((row) => !row.reportSubmittedOn && !row.closedOn).map(({id}) => id),
+  },
   'engagement.reports.byState': {
     account,
     async calculate(db, today) {

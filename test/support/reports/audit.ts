@@ -15,6 +15,15 @@ const readOpenFindings = async (db: Deps['db']) =>
 export const expectedReports: ExpectedReports = {
   ...fieldworkReports,
   ...expectedFollowUpReports,
+  'audit.training.hoursByYear': {
+    account,
+    calculate: async (db) =>
+      tally(
+        await db.selectFrom('auditorTraining').selectAll().execute(),
+        (row) => [row.officialId, row.fiscalYear ?? fiscalYear(row.heldOn)],
+        ({minutes}) => minutes / 60,
+      ),
+  },
   'followUp.reports.openByAge': {
     account,
     calculate: async (db, today) =>

@@ -1,4 +1,5 @@
 import type {Deps} from '#core'
+import {listCommitteeSeats} from '#modules/committee/committee/member.store.ts'
 import {listSeatsOnDate} from '#modules/committee/meeting/seat.store.ts'
 import type {Day} from '#thai'
 import {
@@ -53,7 +54,45 @@ const readTasks = (db: Db) =>
     .select(['who', 'ownerUnitId', 'dueOn', 'doneOn', 'resolvedOn', 'committee.name as committee'])
     .execute()
 
+/** The day on which a departure or a successor ends a seat is taken from where the quorum takes it. */
+async function readSeats(db: Db, today: Day) {
+  const committees = await db.selectFrom('committee').selectAll().where('kind', '<>', 'fact-finding').execute()
+  const ids = committees.filter(({closedOn}) => !closedOn || closedOn > today).map(({id}) => id)
+  return (await listCommitteeSeats(db, ids)).filter(
+    ({fromDay, endedOn}) => fromDay <= today && (!endedOn || endedOn > today),
+  )
+}
+
 export const expectedReports: ExpectedReports = {
+  'committee.seatList.byPerson': {
+    account,
+    calculate: async (db, today) => (await readSeats(db, today)).map(({id}) => id),
+  },
+  'committee.seatList.ending': {
+    account,
+    calculate: async (db, today) =>
+      (await readSeats(db, today)).filter(({toDay}) => toDay && dayCount(today, toDay) <= 365).map(({id}) => id),
+  },
+  'meeting.reports.unconfirmedMinutes': {
+    account,
+    async calculate(db) {
+      const meetings = await db.selectFrom('meeting').selectAll().where('state', '=', 'ended').execute()
+      const minutes = await db.selectFrom('minutes').select(['meetingId', 'state']).execute()
+      const adoptions = await db
+        .selectFrom('resolution')
+        .innerJoin('agendaItem', 'agendaItem.id', 'itemId')
+        .select('sourceId')
+        .where('carried', '=', 1)
+        .execute()
+      const isConfirmed = (id: string) =>
+        minutes.some(
+          ({meetingId, state}) =>
+            meetingId === id &&
+            (state === 'confirmed' || (state === 'sent' && adoptions.some(({sourceId}) => sourceId === id))),
+        )
+      return meetings.filter((row) => (row.noticeSentOn || row.openedAt) && !isConfirmed(row.id)).map(({id}) => id)
+    },
+  },
   'meeting.reports.byQuarter': {
     account,
     calculate: async (db, today) =>

@@ -1,6 +1,14 @@
 import type {Deps} from '#core'
 import type {Day} from '#thai'
-import {average as averageKnown, band, dayCount, type ExpectedReports, fiscalYear, tally} from './expected.ts'
+import {
+  average as averageKnown,
+  band,
+  dayCount,
+  type ExpectedReports,
+  fiscalQuarter,
+  fiscalYear,
+  tally,
+} from './expected.ts'
 import {readOfficeIds} from './offices.ts'
 
 type Db = Deps['db']
@@ -101,6 +109,15 @@ export const expectedReports: ExpectedReports = {
       return tally(closed, ({outcome}) => [outcome])
     },
   },
+  'desk.reports.closedByQuarter': {
+    account,
+    calculate: async (db, today, _deps, {accountId}) =>
+      average(
+        (await readPetitions(db, accountId)).filter(({receivedOn}) => fiscalYear(receivedOn) > fiscalYear(today) - 3),
+        ({receivedOn}) => fiscalQuarter(receivedOn),
+        ({state}) => (state === 'closed' ? 100 : 0),
+      ),
+  },
   'link.reports.overdue': {
     account,
     async calculate(db, today, _deps, {accountId}) {
@@ -113,7 +130,7 @@ export const expectedReports: ExpectedReports = {
   },
   'link.reports.daysToAnswer': {
     account,
-    async calculate(db, today, _deps, {accountId}) {
+    async calculate(db, _today, _deps, {accountId}) {
       const answers = await db
         .selectFrom('linkEntry')
         .selectAll()
@@ -121,7 +138,7 @@ export const expectedReports: ExpectedReports = {
         .orderBy('onDay')
         .execute()
       return averageKnown(
-        (await readReferrals(db, accountId)).filter(({sentOn}) => sentOn && isInLast12Months(sentOn, today)),
+        (await readReferrals(db, accountId)).filter(({sentOn}) => sentOn),
         ({agencyId, agencyName}) => [agencyId ?? agencyName],
         ({id, sentOn}) => {
           const first = answers.find(({linkId}) => linkId === id)

@@ -339,16 +339,16 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     / /overview /monday(/print)? /alerts /assignments(/export.xlsx)? /appraisal/(assessors|waiting|waiting/export.xlsx)
     /appraisals/to-(assess|review) /audit /audits /audit/findings(/export.xlsx|/urgent)? /audit/torts(/export.xlsx)?
     /audit/coverage(/export.xlsx)?
-    /audit/requests(/export.xlsx)?
+    /audit/requests(/export.xlsx)? /committees/seats(/export.xlsx)?
     /audit/quality(/improvements)? /compliance((/exceptions|/results)(/export.xlsx)?)? /committees
-    /damrongtham(/links|/permissions)? /decisions(/folder|/folder/print|/paper|/proposed)? /duties/late
+    /damrongtham(/links|/links/export.xlsx|/permissions)? /decisions(/folder|/folder/print|/paper|/proposed)? /duties/late
     /duties/(items|items/export.xlsx|late/export.xlsx) /audit/quality/improvements/export.xlsx
     /duties/privacy /indicators(/export.xlsx)? /integrity/(clocks|own) /meetings/offers /mandates(/export.xlsx)? /personnel/leave
     /personnel/(correction-requests|officials/duplicates|officials/probations/unstarted|salary-rounds/amendments)
     /personnel/liaison(/keying|/keying/differences)? /resolutions/tasks(/export.xlsx)?`),
   'An index of records of all years, each under the name by which it is found today.': anyOf(`
     /audit/(charter|findings/rounds|long-term-plans|matrix-library|plans|procedures) /audit/quality/(assessments|assessors)
-    /audit/findings/recoveries(/export.xlsx)?
+    /audit/findings/recoveries(/export.xlsx)? /audit/training(/export.xlsx)?
     /compliance/(rules|rules/to-read|rule-changes(/export.xlsx|/rules.zip)?) /decisions/signed
     /damrongtham/((matters|outside)(/export.xlsx)?|permissions/manuals) /duties/ethics/breaches(/export.xlsx)?
     /duties/privacy/(activities|activities/print|breaches|disposals|holds|requests|retention)

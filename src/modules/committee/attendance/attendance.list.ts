@@ -4,12 +4,11 @@ import {canSome, type Translate} from '#core'
 import {defineList, type ListColumn, type ListQuery, translatedCodes} from '#services/lists'
 import {createStartDateFinder} from '#services/settings'
 import {fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {toFiscalYearOptions} from '#web'
-import {fiscalYearFilter, idFilter, listRelativeYearOptions, readFilters} from '#web/fields'
+import {idFilter, readFilters} from '#web/fields'
 import {capacities} from '../committee/member.ts'
 import {committeeColumn, loadCommitteeFilter, meetingNumberColumn, pageByDate} from '../meeting/list-parts.ts'
 import {buildMeetingTabs} from '../meeting/meeting.list.ts'
-import {listYearsWithMeetings, visibleMeetings} from '../meeting/meeting.store.ts'
+import {visibleMeetings} from '../meeting/meeting.store.ts'
 import {attendancePath, meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import {earliestMeetingDatesSource} from '../statistics/statistics.store.ts'
 import {type AttendanceRow, listMemberAttendance} from './attendance.store.ts'
@@ -58,7 +57,7 @@ const buildColumns = (names: ReadonlyMap<string, string>, t: Translate): ListCol
 /** The usual number of rows of a meeting, by which the size of a page is turned into a number of meetings. */
 const usualMembers = 10
 
-const inThisFiscalYear = (query: ListQuery) => ({year: 'this', ...query})
+const inThisFiscalYear = (query: ListQuery) => ({'in.heldOn': 'thisFiscalYear', ...query})
 const keywords = 'ขาดประชุม ลาประชุม เข้าประชุม ผู้แทน absent absence'
 
 export const attendanceList = defineList<AttendanceRow>({
@@ -85,7 +84,9 @@ export const attendanceList = defineList<AttendanceRow>({
   ],
   open(request) {
     const {deps, ability, query, today, t} = request
-    const {committee, year} = readFilters(query, {committee: idFilter, year: fiscalYearFilter(today)})
+    const {committee} = readFilters(query, {committee: idFilter})
+    // The seats are resolved for each meeting, so the ready reports read only the meetings of their period.
+    const year = query['in.heldOn'] === 'thisFiscalYear' && fiscalYearOf(today)
     const filter = {
       state: 'ended' as const,
       ...(committee && {committeeId: committee}),
@@ -115,19 +116,7 @@ export const attendanceList = defineList<AttendanceRow>({
       },
       href: ({meetingId}) => meetingPath(meetingId),
       search: {hint: 'memberAttendance.search'},
-      async filters() {
-        // A meeting's number has its calendar year, and from October on the meeting is in the next fiscal year.
-        const years = (await listYearsWithMeetings(deps.db, ability)).flatMap((each) => [each + 1, each])
-        const begun = [...new Set(years)].filter((each) => each <= fiscalYearOf(today))
-        return [
-          await loadCommitteeFilter(request),
-          {
-            name: 'year',
-            label: 'list.fiscalYear',
-            options: [...listRelativeYearOptions(today, t), ...toFiscalYearOptions(begun, t)],
-          },
-        ]
-      },
+      filters: async () => [await loadCommitteeFilter(request)],
       notes: [t('memberAttendance.note')],
       page: () => ({
         lead: t('memberAttendance.lead'),

@@ -5,7 +5,7 @@ import {withQuery} from '#web'
 import {choiceFilter, flagFilter, readFilters} from '#web/fields'
 import type {CommitteeTable} from '../tables.ts'
 import {visibleCommittees} from './committee.store.ts'
-import {committeePath, committeesPath} from './committee.ts'
+import {committeePath, committeeSeatsPath, committeesPath} from './committee.ts'
 import {committeeKindName, committeeKinds} from './committee-kind.ts'
 import {type CommitteeDetails, countVacantSeats, readCommittees} from './read-committee.ts'
 
@@ -95,6 +95,7 @@ export const committeeList = defineList<Row>({
             ? null
             : t(closed ? 'committee.list.closedLead' : 'committee.list.lead', {count: total ?? 0}),
         add: canEdit && {label: t('committee.form.new.title'), href: `${committeesPath}/new`},
+        links: [{label: t('committee.seatList.title'), href: committeeSeatsPath}],
         tabs: [false, true].map((isClosed) => ({
           label: t(isClosed ? 'committee.list.closed' : 'committee.list.open'),
           href: withQuery(committeesPath, {q: text, kind, closed: isClosed ? 'yes' : null}),

@@ -30,11 +30,13 @@ import {committees} from './committee.store.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
 import {committeeKindName, committeeKinds} from './committee-kind.ts'
 import {readCommittees} from './read-committee.ts'
+import {seatList} from './seat.list.ts'
 
 const committeeRoute = `${committeesPath}/:id`
 
 export function committeeRoutes(router: Routes, deps: Deps): void {
   serveList(router, deps, committeeList)
+  serveList(router, deps, seatList)
   formGroup(router, deps, {messages: 'committee'})('new', {
     path: `${committeesPath}/new`,
     postTo: committeesPath,

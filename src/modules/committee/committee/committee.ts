@@ -10,6 +10,7 @@ import type {CommitteeTable} from '../tables.ts'
 export const memberAccessSyncJobName = 'committee.follow-seats'
 
 export const committeesPath = '/committees'
+export const committeeSeatsPath = `${committeesPath}/seats`
 export const committeePath = (id: string): string => `${committeesPath}/${id}`
 
 /** Returns the path of the form that fills a vacant seat. `path` is the committee's path. */

@@ -14,6 +14,7 @@ import {daysBetween} from '#thai'
 import {withQuery} from '#web'
 import {idFilter, readFilters, yearFilter} from '#web/fields'
 import {committeesPath} from '../committee/committee.ts'
+import {minutesStages, withMinutesStages} from '../minutes/minutes-stage.store.ts'
 import {resolutionsPath} from '../register/register.ts'
 import {earliestMeetingDatesSource} from '../statistics/statistics.store.ts'
 import {committeeColumn, loadCommitteeFilter, meetingNumberColumn, pageByDate} from './list-parts.ts'
@@ -26,7 +27,9 @@ import {
 } from './meeting.store.ts'
 import {attendancePath, meetingPath, meetingSubject, meetingsPath, meetingTones, pastMeetingPath} from './meeting.ts'
 
-const buildColumns = (t: Translate): ListColumn<MeetingListRow>[] => [
+type Row = MeetingListRow & {minutesStage: string | null}
+
+const buildColumns = (t: Translate): ListColumn<Row>[] => [
   {
     ...meetingNumberColumn(t),
     name: 'number',
@@ -55,6 +58,21 @@ const buildColumns = (t: Translate): ListColumn<MeetingListRow>[] => [
     value: (row) => row.state,
     ...translatedCodes(Object.keys(meetingTones), 'meeting.state', t),
     tone: (row) => meetingTones[row.state],
+  },
+  {
+    name: 'minutes',
+    label: t('meeting.minutesColumn.title'),
+    value: (row) => (row.state === 'ended' ? row.minutesStage : notApplicable),
+    ...translatedCodes(minutesStages, 'meeting.minutesColumn', t),
+    unrecordedLabel: t('pastMeeting.unrecorded'),
+    groupings: [
+      {
+        name: 'confirmation',
+        label: t('meeting.minutesColumn.confirmation'),
+        keyOf: (stage) => (stage === 'confirmed' ? 'confirmed' : 'unconfirmed'),
+        keyLabel: translatedCodes(['unconfirmed', 'confirmed'], 'meeting.minutesColumn', t).valueLabel,
+      },
+    ],
   },
   {
     name: 'electronic',
@@ -112,7 +130,7 @@ export const buildMeetingTabs = (current: string, t: Translate) =>
     {label: t('committeeStatistics.attendance'), href: attendancePath},
   ].map((tab) => ({...tab, current: tab.href === current}))
 
-export const meetingList = defineList<MeetingListRow>({
+export const meetingList = defineList<Row>({
   path: meetingsPath,
   title: 'meeting.many',
   allows: (ability) => canSome(ability, 'read', meetingSubject),
@@ -133,21 +151,28 @@ export const meetingList = defineList<MeetingListRow>({
       query: {'is.state': 'ended', countBy: 'committee,heldOn'},
       keywords: 'ประชุมกี่ครั้ง ปีที่แล้ว last year',
     },
+    {
+      title: 'meeting.reports.unconfirmedMinutes',
+      query: {'is.minutes:confirmation': 'unconfirmed', sort: 'heldOn'},
+      keywords: 'รอรับรอง ยังไม่รับรอง ค้าง unconfirmed unapproved pending',
+    },
   ],
   async open(request) {
     const {deps, ability, query, purpose, t} = request
     const {committee, year} = readFilters(query, {committee: idFilter, year: yearFilter})
     const filter = {...(committee && {committeeId: committee}), ...(year && {year})}
-    const read = (range: {limit: number}) => visibleMeetings(deps.db, ability, {...filter, ...range})
+    const read = async (range: {limit: number}) =>
+      withMinutesStages(deps.db, await visibleMeetings(deps.db, ability, {...filter, ...range}))
     return {
       columns: buildColumns(t),
-      shown: ['number', 'committee', 'heldOn', 'startsAt', 'place', 'state'],
+      shown: ['number', 'committee', 'heldOn', 'startsAt', 'place', 'state', 'minutes'],
       readAll: () => read({limit: Number.MAX_SAFE_INTEGER}),
       readPage: pageByDate('before', read, ({heldOn}) => heldOn),
       href: ({id}) => meetingPath(id),
       filters: async () => [
         await loadCommitteeFilter(request),
-        {
+        // The date offers the periods, and a year beside it could contradict them. An address may still name one.
+        Boolean(year) && {
           name: 'year',
           label: 'meeting.year',
           options: (await listYearsWithMeetings(deps.db, ability)).map((each) => ({

@@ -2,7 +2,14 @@
 
 import {type Ability, canSome} from '#core'
 import {type UnitDirectory, unitColumn, unitDirectory} from '#modules/personnel'
-import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
+import {
+  buildListExportEvent,
+  defineList,
+  type ListColumn,
+  type ListRequest,
+  notApplicable,
+  translatedCodes,
+} from '#services/lists'
 import {createStartDateFinder} from '#services/settings'
 import {daysBetween} from '#thai'
 import {buildTranslatedOptions, withQuery} from '#web'
@@ -96,7 +103,8 @@ export const referralList = defineList<ListedReferral>({
   title: 'link.many',
   allows: (ability) => canSome(ability, 'open', referralSubject),
   isGrouped: true,
-  exports: false,
+  // No column describes a petitioner, and a letter's title may not name one.
+  exports: {allows: isInsideOffice},
   area: 'complaints',
   liftedDefaults: {show: ['receivedOn', 'reportedOn', 'daysToAnswer', 'answeredOn', 'answered', 'returned']},
   recordsBegin: createStartDateFinder(centreRecordKeepingStartSource),
@@ -104,13 +112,14 @@ export const referralList = defineList<ListedReferral>({
     {title: 'link.reports.overdue', query: {countBy: 'agency,daysOverdue:band'}, keywords, allows: isInsideOffice},
     {
       title: 'link.reports.daysToAnswer',
-      query: {show: 'all', 'in.sentOn': 'last12Months', countBy: 'agency', measure: 'avg:daysToAnswer'},
+      // A period would leave out the letters that have been overdue longest.
+      query: {show: 'all', countBy: 'agency', measure: 'avg:daysToAnswer'},
       keywords: `${keywords} ช้าที่สุด เกินกำหนด slowest overdue`,
       allows: isInsideOffice,
     },
   ],
   async open(request) {
-    const {deps, ability, query, today, t} = request
+    const {deps, ability, query, purpose, today, t} = request
     const isInside = isInsideOffice(ability)
     const offered = isInside ? referralListFilters : agencyFilters
     const directory = await unitDirectory(deps.db)
@@ -160,6 +169,9 @@ export const referralList = defineList<ListedReferral>({
           current: show === shelf,
         })),
         empty: {why: t(isInside ? 'link.list.none' : 'list.noneReadable'), todo: isInside ? t('link.list.todo') : null},
+      }),
+      ...(purpose === 'export' && {
+        exportEventOf: await buildListExportEvent(deps.db, 'damrongtham.referrals.exported'),
       }),
     }
   },

@@ -105,5 +105,14 @@ export function buildMatterColumns(directory: UnitDirectory, {today, lang, t}: P
       value: onceClosed(({receivedOn, closedOn}) => closedOn && daysBetween(receivedOn, closedOn)),
       ...dayCount,
     },
+    {
+      name: 'closedRate',
+      label: t('desk.list.closedRate'),
+      kind: 'number',
+      value: (row) =>
+        isMatterOpen(row) ? 0 : row.state === 'closed' && row.outcome !== 'mistaken' ? 100 : notApplicable,
+      sortOnly: true,
+      averagedOnly: true,
+    },
   ]
 }

@@ -17,12 +17,16 @@ import {buildMatterColumns} from './matter.columns.ts'
 import {searchMattersByPetitioner} from './similar.ts'
 
 async function describeMatterRows(request: ListRequest) {
-  const {deps, today, t} = request
+  const {deps, query, today, t} = request
   return {
     columns: buildMatterColumns(await unitDirectory(deps.db), request),
     shown: ['title', 'topic', 'number', 'receivedOn', 'district', 'subdistrict', 'state'],
     href: ({id}) => matterPath(id),
-    filters: async () => buildMatterFilters(await loadCentreOptionLists(deps.db, today), fiscalYearOf(today), t),
+    // The date of receipt offers the periods, and a year beside it could contradict them. An address may still name one.
+    filters: async () =>
+      buildMatterFilters(await loadCentreOptionLists(deps.db, today), fiscalYearOf(today), t).filter(
+        ({name}) => name !== 'year' || query.year,
+      ),
     search: {hint: 'desk.list.search', isOwn: true},
   } satisfies OpenedList<ListedMatter>
 }
@@ -63,6 +67,11 @@ export const matterList = defineList<ListedMatter>({
       title: 'desk.reports.daysToClose',
       query: {'in.closedOn': 'last12Months', countBy: 'topic', measure: 'avg:daysToClose'},
       keywords: `${keywords} ระยะเวลา duration`,
+    },
+    {
+      title: 'desk.reports.closedByQuarter',
+      query: {'in.receivedOn': 'last3FiscalYears', countBy: 'receivedOn:quarter', measure: 'avg:closedRate'},
+      keywords: `${keywords} สัดส่วน อัตรา ไตรมาส share rate resolved`,
     },
     {title: 'desk.reports.byOutcome', query: {'in.closedOn': 'thisFiscalYear', countBy: 'outcome'}, keywords},
   ],

@@ -78,5 +78,5 @@ test('attendance tells present, substituted, excused and absent members apart, a
   const {total} = (await read('countBy=member&measure=avg:rate')).summary
   t.deepEqual([total.count, total.cells[1].value], [12, 50])
   t.regex(total.cells[1].lacks, /6/)
-  t.is((await read('year=2569')).total, 0, 'December 2569 is in the fiscal year 2570')
+  t.is((await read('in.heldOn=lastFiscalYear')).total, 0, 'December 2569 is in the fiscal year 2570')
 })

@@ -73,6 +73,7 @@ export const centreRouteAccess: Record<string, RouteAccess> = {
 
   // Referrals of petitions to agencies (Service Link).
   'GET /damrongtham/links': [...reads, ...answers],
+  'GET /damrongtham/links/export.xlsx': reads,
   'GET /damrongtham/links/:id': [...reads, ...answers],
   'GET /damrongtham/links/:id/print': [...reads, ...answers],
   'GET /damrongtham/links/:id/reminders/:nth': [...reads, ...answers],

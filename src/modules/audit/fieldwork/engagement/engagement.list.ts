@@ -115,6 +115,17 @@ export const engagementList = defineList<EngagementListRow>({
   recordsBegin: createStartDateFinder(earliestAuditDatesSource),
   reports: [
     {title: 'engagement.reports.byState', query: {countBy: 'state'}, keywords: 'ความคืบหน้า ความก้าวหน้า แผน progress'},
+    {
+      title: 'engagement.reports.underWay',
+      query: {
+        year: 'all',
+        'not.state': 'cancelled',
+        'is.reportSubmittedOn': '(none)',
+        'is.closedOn': '(none)',
+        columns: 'agency,number,state,lead,steppedOn,step',
+      },
+      keywords: 'กำลังตรวจ ถึงขั้นไหน ผู้รับผิดชอบ in progress ongoing current',
+    },
     {title: 'engagement.reports.byKind', query: {year: 'all', countBy: 'kind,fiscalYear'}, keywords: 'รายปี type'},
     {
       title: 'engagement.reports.byAgency',
