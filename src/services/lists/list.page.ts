@@ -230,6 +230,8 @@ export async function buildListPage<Row>(view: ListView<Row>) {
     ...parts.slots,
     ...pageHead(report ?? view.title, ...above),
     secret: isSecret && {
+      // On screen, a page of rows marks only each secret row.
+      isOnScreen: summary !== null || Boolean(query.print),
       without: source.isSecretRow ? withQuery(view.linkTo(), {'is.secret': 'no'}) : null,
     },
     printedHead: [...(report ? [view.title] : []), t('chart.madeOn', {day: view.request.today})].join(' · '),

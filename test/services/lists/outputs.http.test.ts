@@ -76,6 +76,13 @@ test('what has a secret row is marked as secret, and is not once that row is lef
     for (const item of items) t.regex(rowText(item), /\| ลับ/, href)
     t.deepEqual(await listMarks(client, secret.without), [false, false, false, false], href)
   }
+  const secretary = await as('secretary')
+  const ofMeetings = ['/meetings', '/meetings/attendance', '/committees']
+  const listSecrecy = () =>
+    Promise.all(ofMeetings.map(async (href) => Boolean((await readPage(secretary, href)).secret)))
+  t.deepEqual(await listSecrecy(), [false, false, false])
+  await deps.db.updateTable('committee').set({kind: 'fact-finding'}).execute()
+  t.deepEqual(await listSecrecy(), [true, true, true])
   const hr = await as('hr-head')
   for (const href of ['/integrity/complaints', '/integrity/cases', '/compliance/results'])
     t.regex((await download(hr, `${href}/export.xlsx`)).name, /\(ลับ\)/, href)

@@ -9,7 +9,7 @@ import {capacities} from '../committee/member.ts'
 import {committeeColumn, loadCommitteeFilter, meetingNumberColumn, pageByDate} from '../meeting/list-parts.ts'
 import {buildMeetingTabs} from '../meeting/meeting.list.ts'
 import {visibleMeetings} from '../meeting/meeting.store.ts'
-import {attendancePath, meetingPath, meetingSubject} from '../meeting/meeting.ts'
+import {attendancePath, isInquiryCommittee, meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import {earliestMeetingDatesSource} from '../statistics/statistics.store.ts'
 import {type AttendanceRow, listMemberAttendance} from './attendance.store.ts'
 import {presenceTones} from './attendance.ts'
@@ -115,6 +115,7 @@ export const attendanceList = defineList<AttendanceRow>({
         return {rows, next, total: next || position.before ? null : rows.length}
       },
       href: ({meetingId}) => meetingPath(meetingId),
+      isSecretRow: isInquiryCommittee,
       search: {hint: 'memberAttendance.search'},
       filters: async () => [await loadCommitteeFilter(request)],
       notes: [t('memberAttendance.note')],

@@ -3,6 +3,7 @@ import {canSome} from '#core'
 import {defineList, type ListColumn, type ListRequest, notApplicable} from '#services/lists'
 import {withQuery} from '#web'
 import {choiceFilter, flagFilter, readFilters} from '#web/fields'
+import {isInquiryCommittee} from '../meeting/meeting.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {visibleCommittees} from './committee.store.ts'
 import {committeePath, committeeSeatsPath, committeesPath} from './committee.ts'
@@ -72,6 +73,7 @@ export const committeeList = defineList<Row>({
       readAll: async () =>
         (await readCommittees(deps, await visibleCommittees(deps.db, ability, {kind, closed, text}), today)).map(toRow),
       href: ({id}) => committeePath(id),
+      isSecretRow: ({kind}) => isInquiryCommittee({committeeKind: kind}),
       search: {hint: 'committee.list.search', isOwn: true},
       filters: () => [
         {

@@ -25,7 +25,15 @@ import {
   type MeetingListRow,
   visibleMeetings,
 } from './meeting.store.ts'
-import {attendancePath, meetingPath, meetingSubject, meetingsPath, meetingTones, pastMeetingPath} from './meeting.ts'
+import {
+  attendancePath,
+  isInquiryCommittee,
+  meetingPath,
+  meetingSubject,
+  meetingsPath,
+  meetingTones,
+  pastMeetingPath,
+} from './meeting.ts'
 
 type Row = MeetingListRow & {minutesStage: string | null}
 
@@ -169,6 +177,7 @@ export const meetingList = defineList<Row>({
       readAll: () => read({limit: Number.MAX_SAFE_INTEGER}),
       readPage: pageByDate('before', read, ({heldOn}) => heldOn),
       href: ({id}) => meetingPath(id),
+      isSecretRow: isInquiryCommittee,
       filters: async () => [
         await loadCommitteeFilter(request),
         // The date offers the periods, and a year beside it could contradict them. An address may still name one.

@@ -109,7 +109,7 @@ const selectMeetingListRows = (db: Reader) =>
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
     .select(['meeting.id', 'meeting.number', 'meeting.year', 'meeting.heldOn', 'meeting.startsAt', 'meeting.place'])
     .select(['meeting.state', 'meeting.electronic', 'meeting.committeeId', 'committee.name as committeeName'])
-    .select('meeting.members')
+    .select(['meeting.members', 'committee.kind as committeeKind'])
 
 export type MeetingListRow = Awaited<ReturnType<ReturnType<typeof selectMeetingListRows>['execute']>>[number]
 

@@ -1,5 +1,6 @@
 // The paths of the resolution register (ทะเบียนมติ): searchable resolutions, and the tasks that follow from them.
 import type {Translate} from '#core'
+import {isInquiryCommittee} from '../meeting/meeting.ts'
 
 export const resolutionsPath = '/resolutions'
 export const resolutionTasksPath = `${resolutionsPath}/tasks`
@@ -14,6 +15,5 @@ export const buildRegisterTabs = (current: string, t: Translate) =>
     {label: t('resolutions.tasks.title'), href: resolutionTasksPath},
   ].map((tab) => ({...tab, current: tab.href === current}))
 
-/** The mere existence of a fact-finding committee reveals a disciplinary case. */
-export const isSecretMatter = ({secrecy, committeeKind}: {secrecy: string; committeeKind: string}): boolean =>
-  secrecy !== 'open' || committeeKind === 'fact-finding'
+export const isSecretMatter = (row: {secrecy: string; committeeKind: string}): boolean =>
+  row.secrecy !== 'open' || isInquiryCommittee(row)

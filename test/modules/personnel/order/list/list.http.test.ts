@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {formatCellAsText} from '#lib/sheets'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
+import {parseListWorkbook} from '../../../../support/pages/list-rows.ts'
 import {createTestPerson} from '../../../../support/people.ts'
 
 const paper = {
@@ -33,7 +33,7 @@ async function house(t: ExecutionContext) {
     (await hr.getJson(`/personnel/orders?${query}`)).json().items.map(({subject}: {subject: string}) => subject)
   const exported = async (query: string) => {
     const answer = await fetch(`${hr.url}/personnel/orders/export.xlsx?${query}`, {headers: {cookie}})
-    const {rows} = await parseSheet(new Uint8Array(await answer.arrayBuffer()))
+    const {rows} = await parseListWorkbook(new Uint8Array(await answer.arrayBuffer()))
     return rows.slice(1).map(({cells}) => formatCellAsText(cells[1]))
   }
   return {deps, hr, official, make, subjects, exported}
