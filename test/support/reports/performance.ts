@@ -96,23 +96,25 @@ async function readOfficeIndicators(db: Db, today: Day) {
 }
 
 /** The scores of the province's latest round that has ended, or else of its latest, without the reader's unreleased own. */
-async function readLatestScores(db: Db, today: Day, accountId: string) {
+async function readLatestScores(db: Db, today: Day, accountId: string, {withPrevious = false} = {}) {
   const rounds = await db
     .selectFrom('appraisalRound as round')
     .innerJoin('unit', 'unit.id', 'round.unitId')
-    .select(['round.id', 'endsOn'])
+    .select(['round.id', 'startsOn', 'endsOn', 'staffKind'])
     .where('unit.parentId', 'is', null)
     .where('round.state', 'in', ['open', 'told'])
     .orderBy('startsOn', 'desc')
     .orderBy('staffKind')
     .execute()
   const round = rounds.find(({endsOn}) => endsOn < today) ?? rounds[0]
+  const previous =
+    withPrevious && rounds.find((it) => it.staffKind === round?.staffKind && it.startsOn < round.startsOn)
   const reader = await db.selectFrom('account').select('officialId').where('id', '=', accountId).executeTakeFirst()
   const agencyOf = await readAgencyLookup(db)
   const all = await db
     .selectFrom('appraisal')
     .selectAll()
-    .where('roundId', '=', round?.id ?? '')
+    .where('roundId', 'in', [round?.id ?? '', previous ? previous.id : ''])
     .execute()
   const posts = [
     ...(await db.selectFrom('officialPosting').selectAll().where('supersededAt', 'is', null).execute()),
@@ -163,6 +165,11 @@ export const expectedReports: ExpectedReports = {
     account,
     calculate: async (db, today, _deps, {accountId}) =>
       tally(await readLatestScores(db, today, accountId), ({agency, grade}) => [agency, grade]),
+  },
+  'calibration.reports.gradesCompared': {
+    account,
+    calculate: async (db, today, _deps, {accountId}) =>
+      tally(await readLatestScores(db, today, accountId, {withPrevious: true}), ({roundId, grade}) => [roundId, grade]),
   },
   'calibration.reports.averages': {
     account,

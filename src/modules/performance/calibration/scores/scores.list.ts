@@ -1,5 +1,5 @@
 // The scores of a round, the highest first, for HR, the governor and the screening committee.
-import {type Ability, can, canSome, type Translate} from '#core'
+import {type Ability, can, canSome, type Reader, type Translate} from '#core'
 import {forbidden, notFound, pluckIds} from '#lib'
 import {buildPeriodImportTarget, periodSheetName} from '#lib/tables'
 import {
@@ -9,8 +9,16 @@ import {
   rankedPositionLevels,
   type UnitDirectory,
 } from '#modules/personnel'
-import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
+import {
+  defineList,
+  type ListColumn,
+  type ListQuery,
+  type ListRequest,
+  notApplicable,
+  translatedCodes,
+} from '#services/lists'
 import {toUntranslatedOptions} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {appraisalFormPath} from '../../appraisal/appraisal.ts'
 import {fromHundredths, personColumn, pointsColumn} from '../../list-parts.ts'
 import {appraisalsCrumb, formatAppraisalRoundName, parseRatingBands, roundPath} from '../../round/round.ts'
@@ -22,7 +30,7 @@ import {
   listOfficeUnitIds,
   screeningSubject,
 } from '../calibration.ts'
-import type {CalibrationRound} from '../calibration-rounds.store.ts'
+import {type CalibrationRound, listCalibrationRounds} from '../calibration-rounds.store.ts'
 import {buildRoundFilters} from '../round-filters.ts'
 import {loadRoundUnitDirectory, withRoundNames} from '../round-names.ts'
 import {buildNoRoundState, canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
@@ -75,7 +83,7 @@ const buildColumns = ({directory, grades, opinions}: ColumnContext, t: Translate
   agencyColumn<Row>(directory, (row) => row.unitId, t),
   {
     name: 'level',
-    label: t('personnel.official.positionLevel'),
+    label: t('calibration.column.level'),
     value: ({positionType, positionLevel}) => positionLevel && formatPositionLevel(positionType, positionLevel),
     order: rankedPositionLevels.map(([type, level]) => formatPositionLevel(type, level) ?? level),
   },
@@ -92,6 +100,38 @@ async function selectScoredRound(request: ListRequest) {
   if (purpose === 'export') throw forbidden()
   if (query.round) throw notFound()
   return {...selection, round: null}
+}
+
+/** Finds the round before this one, of the same unit and staff category. */
+async function findPreviousRound({deps, ability}: ListRequest, round: CalibrationRound) {
+  const rounds = await listCalibrationRounds(deps.db, ability, null, {provincial: round.unitId === round.provinceId})
+  return rounds.find(
+    ({unitId, staffKind, startsOn}) =>
+      unitId === round.unitId && staffKind === round.staffKind && startsOn < round.startsOn,
+  )
+}
+
+function roundColumn(rounds: readonly CalibrationRound[], t: Translate): ListColumn<Row> {
+  const names = new Map(rounds.map((round) => [round.id, formatAppraisalRoundName(round, {t})]))
+  return {
+    name: 'round',
+    label: t('appraisalRound.one'),
+    value: (row) => row.roundId,
+    valueLabel: (id) => names.get(id) ?? id,
+    order: pluckIds(rounds).toReversed(),
+  }
+}
+
+/** Builds an event for each round of an export. */
+async function buildExportEvents(db: Reader, rounds: readonly CalibrationRound[], grade: string | null) {
+  const details = {list: 'scores', ...(grade !== null && {grade})}
+  const build = (round: CalibrationRound | null) => buildRoundExportEvent(db, round, details)
+  if (rounds.length < 2) return {exportEventOf: await build(rounds[0] ?? null)}
+  const builders = await Array.fromAsync(rounds, async (round) => ({id: round.id, eventOf: await build(round)}))
+  return {
+    exportEvents: ({rows}: {rows: readonly Row[]}) =>
+      builders.map(({id, eventOf}) => eventOf(rows.filter(({roundId}) => roundId === id).length)),
+  }
 }
 
 function buildPageParts(round: CalibrationRound | null, {ability, t}: ListRequest) {
@@ -130,6 +170,12 @@ export const appraisalScoreList = defineList<Row>({
       allows: canCalibrate,
     },
     {
+      title: 'calibration.reports.gradesCompared',
+      query: {compare: 'previous', countBy: 'round,grade'},
+      keywords: 'ผลการประเมิน สัดส่วน ร้อยละ เทียบรอบก่อน ดีเด่น grades share previous round',
+      allows: canCalibrate,
+    },
+    {
       title: 'calibration.reports.averages',
       query: {countBy: 'agency,level', measure: 'avg:score'},
       keywords: 'คะแนนเฉลี่ย ผลการประเมิน mean',
@@ -151,25 +197,41 @@ export const appraisalScoreList = defineList<Row>({
     )
     const screening = await findVisibleScreening(db, ability, roundId)
     const canOpine = screening !== undefined && can(ability, 'opine', screeningSubject, screening)
-    const name = round && formatAppraisalRoundName(round, request)
-    const sheetName = round && periodSheetName(buildPeriodImportTarget(round.startsOn, round.endsOn))
-    async function read(after: ReturnType<typeof parseCursor>, limit: number) {
-      const filter = {roundId, units, grade, after, limit, officialId: actor.officialId}
-      return withRoundNames(db, round, await listAppraisalScores(db, visibleScoresCondition(ability, screens), filter))
+    const {compare} = readFilters(query, {compare: choiceFilter(['previous'])})
+    const previous = compare && round && canCalibrate(ability) ? await findPreviousRound(request, round) : undefined
+    const rounds = [round ?? [], previous ?? []].flat()
+    const name = rounds.map((each) => formatAppraisalRoundName(each, request)).join(' · ')
+    const roundNames = previous ? ['round'] : []
+    // An import reads the period from the sheet's name, and must not take the scores of two rounds for one.
+    const sheetName = previous ? null : round && periodSheetName(buildPeriodImportTarget(round.startsOn, round.endsOn))
+    async function read(after: ReturnType<typeof parseCursor>, limit: number, of = round) {
+      const filter = {roundId: of?.id ?? '', units, grade, after, limit, officialId: actor.officialId}
+      const within = visibleScoresCondition(ability, screens && of === round)
+      return withRoundNames(db, of, await listAppraisalScores(db, within, filter))
+    }
+    async function readPage({after}: ListQuery, limit: number) {
+      const found = await read(parseCursor(after), limit + 1)
+      const last = found.length > limit && found[limit - 1]
+      return {rows: found.slice(0, limit), next: last ? {after: `${last.score ?? 0}-${last.id}`} : null}
     }
     return {
       ...(name && {title: `${t('calibration.scores.title')} ${name}`}),
-      columns: buildColumns({directory, grades, opinions}, t),
-      shown: ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'grade', ...(screening ? ['opinion'] : [])],
+      columns: [...buildColumns({directory, grades, opinions}, t), ...(compare ? [roundColumn(rounds, t)] : [])],
+      shown: [
+        'name',
+        'position',
+        'unit',
+        'results',
+        'behaviour',
+        'score',
+        'grade',
+        ...(screening && !previous ? ['opinion'] : roundNames),
+      ],
       // The imports of scores read this workbook.
-      exported: ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'grade'],
+      exported: ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'grade', ...roundNames],
       sheetName: sheetName ?? t('calibration.scores.tab'),
-      readAll: () => read(null, Number.MAX_SAFE_INTEGER),
-      async readPage({after}, limit) {
-        const found = await read(parseCursor(after), limit + 1)
-        const last = found.length > limit && found[limit - 1]
-        return {rows: found.slice(0, limit), next: last ? {after: `${last.score ?? 0}-${last.id}`} : null}
-      },
+      readAll: async () => (await Array.fromAsync(rounds, (each) => read(null, Number.MAX_SAFE_INTEGER, each))).flat(),
+      readPage: previous ? undefined : readPage,
       async withDetails(rows) {
         const readable = await findReadableAppraisalIds(db, ability, purpose === 'page' ? pluckIds(rows) : [])
         return rows.map((row) => ({...row, isReadable: readable.has(row.id)}))
@@ -177,6 +239,7 @@ export const appraisalScoreList = defineList<Row>({
       href: ({id, isReadable}) => (isReadable ? appraisalFormPath(id) : null),
       rowActions: ({id, state}) => [
         canOpine &&
+          !previous &&
           !opinions.has(id) &&
           screenableAppraisalStates.includes(state) && {
             label: t('calibration.opine.row'),
@@ -187,13 +250,19 @@ export const appraisalScoreList = defineList<Row>({
         filters: () => [
           ...buildRoundFilters(selection, directory, 'calibration.scores.latestRound', t),
           {name: 'grade', label: 'calibration.column.grade', options: toUntranslatedOptions(grades)},
+          canCalibrate(ability) && {
+            name: 'compare',
+            label: 'calibration.scores.compare',
+            options: [{value: 'previous', label: t('calibration.scores.previous')}],
+          },
         ],
       }),
-      notes: name && query.countBy ? [t('calibration.scores.note', {round: name})] : [],
-      page: () => buildPageParts(round, request),
-      ...(purpose === 'export' && {
-        exportEventOf: await buildRoundExportEvent(db, round, {list: 'scores', ...(grade !== null && {grade})}),
-      }),
+      notes: [
+        ...(name && query.countBy ? [t('calibration.scores.note', {round: name})] : []),
+        ...(compare && !previous ? [t('calibration.scores.noPrevious')] : []),
+      ],
+      page: () => ({...buildPageParts(round, request), ...(previous && {lead: null})}),
+      ...(purpose === 'export' && (await buildExportEvents(db, rounds, grade))),
     }
   },
 })

@@ -20,6 +20,7 @@ export const listAppraisalScores = (db: Reader, within: Expression<SqlBool>, que
       .innerJoin('official', 'official.id', 'appraisal.officialId')
       .select([
         'appraisal.id',
+        'appraisal.roundId',
         'appraisal.officialId',
         'appraisal.unitId',
         'appraisal.positionTitle',
