@@ -1,13 +1,62 @@
 // The list of delegation and acting orders, the latest first.
-import {approverOffices, canSome, mandateKinds} from '#core'
+
+import {type Ability, approverOffices, canSome, mandateKinds} from '#core'
+import {pluckIds} from '#lib'
 import {parseMandateDocumentTypes} from '#services/accounts'
-import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
+import {
+  defineList,
+  hiddenValue,
+  type ListColumn,
+  type ListRequest,
+  notApplicable,
+  translatedCodes,
+} from '#services/lists'
 import {loadDelegableMatters} from './delegable.ts'
 import {mandateStateTones} from './mandate.page.ts'
-import {listMandateUnitOptions, type MandateRow, visibleMandates} from './mandate.store.ts'
+import {
+  listMandateIdsOfOrders,
+  listMandates,
+  listMandateUnitOptions,
+  type MandateRow,
+  visibleMandates,
+} from './mandate.store.ts'
 import {mandateEndDate, mandatePath, mandateState, mandatesPath} from './mandate.ts'
 
-async function buildColumns({deps, today, t}: ListRequest): Promise<ListColumn<MandateRow>[]> {
+/** `href` leads to the mandate or to its personnel order. It is null if the reader may open neither. */
+type Row = MandateRow & {href: string | null}
+
+/**
+ * Reads the mandates that the reader may open. Readers of personnel orders also get the mandates of those orders, and
+ * the ones recorded from paper, which the page of their unit announces.
+ */
+async function readRows({deps: {db, modules}, ability, actor}: ListRequest): Promise<Row[]> {
+  const own = (await visibleMandates(db, ability)).map((row) => ({...row, href: mandatePath(row.id)}))
+  const orders = modules.map(({records}) => records?.Order).find(Boolean)
+  const readableOrders = orders?.readable(db, ability)
+  if (!readableOrders) return own
+  const ownById = new Map(own.map((row) => [row.id, row]))
+  const ordered = new Set(pluckIds(await listMandateIdsOfOrders(db, readableOrders)))
+  const seesAnnounced = actor.officialId !== null || canSome(ability, 'draft', 'Order')
+  return (await listMandates(db, {})).flatMap((row): Row | Row[] => {
+    const isConfirmed = row.awaitsSecond === 0 || row.confirmedAt !== null
+    const isListed = isConfirmed && (row.orderId === null ? seesAnnounced : ordered.has(row.id))
+    return ownById.get(row.id) ?? (isListed ? {...row, href: (row.orderId && orders?.href?.(row.orderId)) ?? null} : [])
+  })
+}
+
+/** The columns that the page of a unit shows to all staff. */
+const announcedColumns = ['name', 'position', 'kind', 'office', 'unit', 'fromDay', 'toDay', 'state']
+
+const hideUnannounced = (column: ListColumn<Row>): ListColumn<Row> =>
+  announcedColumns.includes(column.name)
+    ? column
+    : {...column, value: (row) => (row.href === null ? hiddenValue : column.value(row))}
+
+/** Anybody else reads only the orders that name him. */
+const readsOthersMandates = (ability: Ability): boolean =>
+  canSome(ability, 'record', 'Mandate') || canSome(ability, 'confirm', 'Mandate') || canSome(ability, 'read', 'Order')
+
+async function buildColumns({deps, today, t}: ListRequest): Promise<ListColumn<Row>[]> {
   // The earliest possible date also gives the units that have since closed, which an older order may name.
   const units = new Map((await listMandateUnitOptions(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
   const matters = await loadDelegableMatters(deps.modules)
@@ -66,31 +115,34 @@ async function buildColumns({deps, today, t}: ListRequest): Promise<ListColumn<M
   ]
 }
 
-export const mandateList = defineList<MandateRow>({
+export const mandateList = defineList<Row>({
   path: mandatesPath,
   title: 'mandate.title',
   allows: (ability) => canSome(ability, 'read', 'Mandate'),
   isGrouped: true,
   exports: true,
   area: 'office',
-  coverage: {wholeFor: ['governor', 'deputy-governor', 'front-office'], note: 'list.covers.readable'},
+  offers: readsOthersMandates,
+  coverage: {
+    wholeFor: ['governor', 'deputy-governor', 'front-office', 'hr-head', 'hr-officer'],
+    note: 'list.covers.readable',
+  },
   reports: [
     {
       title: 'mandate.reports.inForce',
       query: {'is.state': 'in-force', sort: 'toDay'},
       keywords: 'มอบอำนาจ รักษาราชการแทน ปฏิบัติราชการแทน ใกล้สิ้นสุด หมดอายุ delegation acting expire',
-      // Anybody else reads only the orders that name him.
-      allows: (ability) => canSome(ability, 'record', 'Mandate') || canSome(ability, 'confirm', 'Mandate'),
     },
   ],
   async open(request) {
-    const {deps, ability, t} = request
+    const {ability, t} = request
     const mayRecord = canSome(ability, 'record', 'Mandate')
     return {
-      columns: await buildColumns(request),
-      shown: ['name', 'position', 'kind', 'office', 'order', 'fromDay', 'toDay', 'state'],
-      readAll: () => visibleMandates(deps.db, ability),
-      href: ({id}) => mandatePath(id),
+      columns: (await buildColumns(request)).map(hideUnannounced),
+      shown: ['name', 'position', 'kind', 'office', 'unit', 'order', 'fromDay', 'toDay', 'state'],
+      readAll: () => readRows(request),
+      href: ({href}) => href,
+      notes: [t('mandate.accountsOnly')],
       page: () => ({
         lead: t('mandate.lead'),
         add: mayRecord && {label: t('mandate.new'), href: `${mandatesPath}/new`},

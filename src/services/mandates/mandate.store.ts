@@ -1,3 +1,4 @@
+import type {Expression} from 'kysely'
 import {
   type Ability,
   approverOffices,
@@ -60,6 +61,14 @@ const latestFirst = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 /** Lists the mandates that the user may read, latest first. */
 export const visibleMandates = (db: Reader, ability: Ability): Promise<MandateRow[]> =>
   latestFirst(db, {rows: visible(ability, 'read', 'Mandate', 'mandate')})
+
+/** Lists the ids of the mandates that come from these personnel orders. */
+export const listMandateIdsOfOrders = (db: Reader, orderIds: Expression<{id: unknown}>) =>
+  db
+    .selectFrom('mandate')
+    .select('id')
+    .where('orderId', 'in', orderIds as never)
+    .execute()
 
 export const visibleMandate = (db: Reader, ability: Ability, id: string): Promise<MandateRow | undefined> =>
   withName(db)

@@ -195,7 +195,10 @@ test('a delegation order is visible to the people it concerns and to the staff w
   for (const role of ['administrator', 'hr-head', 'unit-head', 'agency-hr-clerk', 'chief-auditor'] as const) {
     const {client} = await office.staff(role, `ผู้อื่น ${role}`)
     t.is((await client.get(path)).status, 404, role)
-    t.is((await client.getJson('/mandates')).json().total, 0, role)
+    const {total, items} = (await client.getJson('/mandates')).json()
+    // HR gets only what the page of the unit announces.
+    t.is(total, Number(role === 'hr-head'), role)
+    for (const item of items) t.like(item, {href: null, order: null})
     t.is((await client.post('/mandates', order(office, delegate))).status, 403, role)
   }
   const front = await office.staff('front-office', 'หน้าห้อง')
