@@ -3,6 +3,7 @@
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
+import {createStartDateFinder} from '#services/settings'
 import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {courseDatesAndPlaces} from './course/course.invariants.ts'
 import {courseParticipants, courses} from './course/course.ts'
@@ -59,6 +60,7 @@ export const development: Module = {
   ],
   panels: async (deps, caller, of, lang) =>
     ['Duty', 'AppraisalResult'].includes(of.subject) ? developmentPanels(deps, caller, of, lang) : [],
+  trainingRecordsBegin: createStartDateFinder(developmentRecordKeepingStartSource),
   livePages: {
     'development-plan': developmentPlanLivePage,
     'development-report': withUnrecordedPeriodNote(developmentRecordKeepingStartSource, developmentReportLivePage),

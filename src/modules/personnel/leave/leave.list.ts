@@ -1,12 +1,21 @@
 // The list of single leaves, which says who was or will be away. It never holds the reason for a leave.
 
 import {type Ability, can, canSome, type Reader, type Translate} from '#core'
-import {defineList, type ListColumn, type ListQuery, notApplicable, translatedCodes} from '#services/lists'
+import {
+  applyFilterFormFields,
+  defineList,
+  type ListColumn,
+  type ListQuery,
+  notApplicable,
+  translatedCodes,
+} from '#services/lists'
+import {createStartDateFinder} from '#services/settings'
 import {addDays, type Day, fiscalYearOf, readThaiDate} from '#thai'
-import {buildTranslatedOptions, toFiscalYearOptions} from '#web'
-import {choiceFilter, fiscalYearFilter, idFilter, listRelativeYearOptions, readFilters} from '#web/fields'
+import {buildTranslatedOptions} from '#web'
+import {choiceFilter, idFilter, readFilters} from '#web/fields'
 import {agencyColumn, nameColumn, personnelCoverage} from '../list-columns.ts'
 import {personnelTypes} from '../official/official.ts'
+import {leaveRecordsStartDateSource} from '../records-begin.store.ts'
 import {listUnitSpans, type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {countLeaveCalendarDays} from './days.ts'
 import {leaveStatusBadge} from './leave.page.ts'
@@ -27,17 +36,18 @@ function readDayFilter(text: string): Day | undefined {
 }
 
 function readLeaveFilter(query: ListQuery, directory: UnitDirectory, today: Day): LeaveFilter {
-  const {year, away, on, unit} = readFilters(query, {
-    year: fiscalYearFilter(today),
+  const {away, on, unit} = readFilters(query, {
     away: choiceFilter(awayChoices),
     on: readDayFilter,
     unit: idFilter,
   })
+  // The list applies the period itself. This only spares reading the forms of all other years.
+  const yearsAgo = ['thisFiscalYear', 'lastFiscalYear'].indexOf(applyFilterFormFields(query, [])['in.fromDay'] ?? '')
   const listEnds = (end?: Day) => [on, end].filter((day) => day !== undefined).sort()
   return {
     from: listEnds(away && today).at(-1),
     to: listEnds(away && addDays(today, daysAhead[away]))[0],
-    beginsIn: year === undefined ? undefined : getFiscalYearDateRange(year),
+    beginsIn: yearsAgo < 0 ? undefined : getFiscalYearDateRange(fiscalYearOf(today) - yearsAgo),
     takenIn: unit ? listUnitSpans(directory, unit) : undefined,
     name: query.q?.trim().slice(0, 100),
   }
@@ -99,10 +109,11 @@ export const leaveList = defineList<Row>({
   exports: {allows: (ability) => canSome(ability, 'export', 'Official')},
   area: 'people',
   coverage: personnelCoverage,
+  recordsBegin: createStartDateFinder(leaveRecordsStartDateSource),
   reports: [
     {
       title: 'leave.reports.byKindAndMonth',
-      query: {year: 'this', countBy: 'fromDay:month,kind', measure: 'sum:days'},
+      query: {'in.fromDay': 'thisFiscalYear', countBy: 'fromDay:month,kind', measure: 'sum:days'},
       keywords: 'สถิติการลา ลาป่วย ลากิจ ลาพักผ่อน รายเดือน sick vacation monthly',
     },
     {
@@ -116,7 +127,6 @@ export const leaveList = defineList<Row>({
     const {db} = deps
     const directory = await unitDirectory(db)
     const filter = readLeaveFilter(query, directory, today)
-    const years = [1, 0, -1, -2, -3, -4].map((offset) => fiscalYearOf(today) + offset)
     return {
       columns: buildColumns(directory, t),
       shown: ['name', 'kind', 'agency', 'fromDay', 'toDay', 'days', 'state'],
@@ -135,11 +145,6 @@ export const leaveList = defineList<Row>({
       filters: () => [
         {name: 'away', label: 'leave.list.away', options: buildTranslatedOptions(awayChoices, 'leave.list.ahead', t)},
         {name: 'on', label: 'leave.list.on', kind: 'date'},
-        {
-          name: 'year',
-          label: 'leave.list.year',
-          options: [...listRelativeYearOptions(today, t), ...toFiscalYearOptions(years, t)],
-        },
         {name: 'unit', label: 'leave.field.unit', options: listOffices(directory, ability)},
       ],
       uncounted: {column: 'state', label: t('leave.list.uncounted'), test: ({state}) => state !== 'approved'},

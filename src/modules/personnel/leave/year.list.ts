@@ -175,6 +175,7 @@ export const leaveYearList = defineList<Row>({
     const period = getFiscalYearDateRange(year)
     const directory = await unitDirectory(deps.db, period.to)
     const offices = () => leaveAgencyOptions(directory, (it) => can(ability, 'read', 'OfficialLeave', it), period.from)
+    const isAboutAttendance = /:(lateTimes|unexcusedDays)$/.test(query.measure ?? '')
     return {
       title: t('leave.year.title', {year}),
       columns: buildColumns(directory, t),
@@ -192,7 +193,7 @@ export const leaveYearList = defineList<Row>({
       href: ({id, mayOpen}) => (mayOpen ? withQuery(officialLeavePath(id), {year}) : null),
       search: {hint: 'leave.search', isOwn: true},
       filters: () => [{name: 'unit', label: 'leave.field.unit', options: offices()}],
-      notes: [t('leave.year.note')],
+      notes: [...(isAboutAttendance ? [] : [t('leave.year.note')]), t('leave.year.lackingNote')],
       page: () => ({
         above: [{label: t('leave.many'), href: leavesPath}],
         lead: t('leave.year.lead'),

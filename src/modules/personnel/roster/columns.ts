@@ -32,6 +32,8 @@ export type RosterCellContext = {
   departure(row: RosterRow): ServiceChange | null
   reason(row: RosterRow, departure: ServiceChange): ColumnValue
   lastTrainedOn(row: RosterRow): Day | null
+  /** Whether the fiscal year of `day` is before the training records begin. */
+  isTrainingUnknown: boolean
   postings(row: RosterRow): readonly RosterPosting[]
   nationalId(row: RosterRow): string | null
 }
@@ -110,8 +112,11 @@ function yearsSince(since: Day | null, row: RosterRow, {day}: RosterCellContext)
 }
 
 /** Returns 100 or 0, so that the average of a group is the percentage of its staff who were trained. */
-const trainedInYearOf = (row: RosterRow, {day, lastTrainedOn}: RosterCellContext): number =>
-  (lastTrainedOn(row) ?? '') >= fiscalYearStart(fiscalYearOf(day)) ? 100 : 0
+function trainedInYearOf(row: RosterRow, {day, lastTrainedOn, isTrainingUnknown}: RosterCellContext): number | null {
+  // The few older entries are left out too, because their average alone would be 100.
+  if (isTrainingUnknown) return null
+  return (lastTrainedOn(row) ?? '') >= fiscalYearStart(fiscalYearOf(day)) ? 100 : 0
+}
 
 const ofRetirement = (of: Column['of']): Column => ({
   field: 'retiresOn',

@@ -23,6 +23,7 @@ import {listFutureEntrants} from '../official/staff.store.ts'
 import {loadOfficialsOnStudyLeave} from '../official/study-leave.store.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
 import {applyExpectedOrders, loadOrdersOverlay} from '../order/ordered-future.store.ts'
+import {findTrainingRecordsBegin, isBeforeTrainingRecords} from '../records-begin.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
   createFieldCheck,
@@ -83,9 +84,9 @@ async function applyDatedFields({db}: Deps, rows: readonly StaffRow[], names: re
 /** Calculates the named columns into the rows of one batch, which must not be shared with another caller. */
 async function fillValues(reader: FileReader, rows: readonly StaffRow[], names: readonly FileColumnName[]) {
   if (names.length === 0 || rows.length === 0) return
-  const {deps, ability, moment, may} = reader
+  const {deps, ability, moment, may, today} = reader
   const {db} = deps
-  const day = moment?.asOf ?? reader.today
+  const day = moment?.asOf ?? today
   const ids = pluckIds(rows)
   const needs = new Set(names.map((name) => fileColumns[name].needs))
   const degrees = needs.has('degrees') ? await loadDegreesOnDate(db, ids, day) : null
@@ -105,6 +106,9 @@ async function fillValues(reader: FileReader, rows: readonly StaffRow[], names: 
     },
     reason: (row, departure) => findMovementReason(row, departure, ordered, ability),
     lastTrainedOn: ({id}) => trainings?.get(id) ?? null,
+    isTrainingUnknown:
+      names.includes('trainedInYear') &&
+      isBeforeTrainingRecords(day, await findTrainingRecordsBegin(deps, today), today),
     postings: ({id}) => postings?.get(id) ?? none,
     nationalId: (row) => tryDecryptNationalId(deps.keys, row),
   }

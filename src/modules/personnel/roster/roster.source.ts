@@ -1,9 +1,11 @@
 // Reads the rows of the staff list, for the page, the workbooks and the API.
 import {type NewEvent, recordReadAccess} from '#core'
 import type {ListQuery, ListRequest, OpenedList} from '#services/lists'
+import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {listMovedOutNotes, loadUsualOfficialListPage} from '../official/list/list.read.ts'
 import {encodeOfficialListCursor, officialFilterToParams, resolveOfficialScope} from '../official/list/list.ts'
 import {loadOfficialsOnStudyLeave} from '../official/study-leave.store.ts'
+import {findTrainingRecordsBegin, isBeforeTrainingRecords} from '../records-begin.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {canReadRosterColumn, isFileColumn} from './columns.ts'
 import {listRosterColumns} from './roster.columns.ts'
@@ -30,13 +32,21 @@ export async function readIndexedStaffPage(
   }
 }
 
+async function listTrainingNotes({deps, today, t}: ListRequest, day: Day): Promise<string[]> {
+  const beginsOn = await findTrainingRecordsBegin(deps, today)
+  if (isBeforeTrainingRecords(day, beginsOn, today))
+    return [beginsOn ? t('setting.records.before', {day: beginsOn}) : t('setting.records.notBegun')]
+  const isPartial = beginsOn !== null && beginsOn > fiscalYearStart(fiscalYearOf(day))
+  return [t('roster.note.trained', {day}), ...(isPartial ? [t('setting.records.partly', {day: beginsOn})] : [])]
+}
+
 /** Lists the caveats on the figures: approximate ages, the limits of another date, and those who have moved away. */
 export async function listRosterNotes(request: ListRequest, filter: RosterFilter, columnNames: readonly string[]) {
   const {deps, ability, today, t} = request
   const day = filter.moment?.asOf ?? today
   return [
     ...(columnNames.includes('age') && !canReadRosterColumn(ability, 'birthDate') ? [t('roster.note.age')] : []),
-    ...(columnNames.includes('trainedInYear') ? [t('roster.note.trained', {day})] : []),
+    ...(columnNames.includes('trainedInYear') ? await listTrainingNotes(request, day) : []),
     ...(day !== today && columnNames.length > 0 ? [t('roster.note.undated')] : []),
     ...(excludesRetirees(filter, today) && columnNames.length > 0 ? [t('roster.note.ahead')] : []),
     ...(day < today ? await listMovedOutNotes(deps.db, ability, day, t) : []),

@@ -23,7 +23,8 @@ test('the list of leave says who was away on a day, counts only approved days, a
     'away=today': [],
     'away=week': [later],
     'away=month': [later, pending],
-    'year=2569': [],
+    'in.fromDay=lastFiscalYear': [],
+    'in.fromDay=thisFiscalYear': [vacation, sick, later, pending],
     [`unit=${treasury}`]: [vacation, sick],
   }))
     t.deepEqual(pluckIds((await read(query)).items).sort(), ids.toSorted(), query)

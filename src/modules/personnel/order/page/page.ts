@@ -234,7 +234,10 @@ function factsOf({order, original, signerNote, requestId, changedRequestId}: Ord
     fact(t('order.number'), formatOrderNumber(order)),
     fact(t('order.orderedOn'), day(order.orderedOn)),
     {
-      ...fact(t('order.signedByName'), [order.signedByName, order.signedByPost].filter(Boolean).join(' ') || null),
+      ...fact(
+        t('order.signedByName'),
+        [...new Set([order.signedByName, order.signedByPost])].filter(Boolean).join(' ') || null,
+      ),
       note: signerNote,
     },
     fact(t('order.effectiveOn'), day(order.effectiveOn)),
