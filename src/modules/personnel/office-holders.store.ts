@@ -65,7 +65,7 @@ export async function listOfficeHoldersFromRegister(db: Reader, sought: OfficeHo
  * Finds the holders of an office on a date by position title, taken from the position register or from the official's
  * own file.
  */
-async function findHoldersByPosition(db: Reader, office: Office, unit: DirectoryUnit, day: Day) {
+export async function findHoldersByPosition(db: Reader, office: Office, unit: DirectoryUnit, day: Day) {
   const postings = db
     .selectFrom('officialPosting')
     .select(['positionId', 'positionTitle', 'positionType', 'positionLevel'])
@@ -134,7 +134,7 @@ async function servingOn(db: Reader, ids: string[], day: Day) {
  * Finds the people whom a personnel order authorises to act for an office holder, but who have no mandate record.
  * Mandates are created only for people with an account.
  */
-async function findHoldersByOrder(
+export async function findHoldersByOrder(
   db: Reader,
   {office, from, to}: OfficeHolderQuery,
   provinceId: string,

@@ -71,3 +71,50 @@ test('the retirees of one year are not also said to be those of all years', asyn
     )
   }
 })
+
+test('the days of leave are unknown for a year before the first leave form', async (t) => {
+  const {open} = await openAsHead(t)
+  const {summary} = await open('/personnel/leave/records?in.fromDay=last3FiscalYears&countBy=fromDay&measure=sum:days')
+  t.like(summary.lines, [{key: '2568', cells: [{value: null}, {value: null}]}])
+})
+
+test('the share trained is unknown for a year before the training records begin', async (t) => {
+  const {open} = await openAsHead(t)
+  const share = (asOf: string) => open(`${staff}?asOf=${asOf}&countBy=kind&measure=avg:trainedInYear`)
+  const before = await share('30/9/2567')
+  t.is(before.summary.lines[0].cells[1].value, null)
+  t.true(before.notes.includes(th('setting.records.before', {day: '2025-11-01'})))
+  const partly = await share('30/9/2569')
+  t.true(partly.summary.lines[0].cells[1].value > 0)
+  t.true(partly.notes.includes(th('setting.records.partly', {day: '2025-11-01'})))
+})
+
+test('a table of lateness has no note about days of leave', async (t) => {
+  const {open} = await openAsHead(t)
+  const notesOf = async (column: string) =>
+    (await open(`/personnel/leave/officials?countBy=agency&measure=sum:${column}`)).notes.join()
+  t.notRegex(await notesOf('lateTimes'), /วันลารวม/)
+  t.regex(await notesOf('total'), /วันลารวมนับจาก/)
+})
+
+test('an order names its signer once if the name is the post', async (t) => {
+  const {open, client} = await openAsHead(t)
+  const {items} = await open('/personnel/orders?is.signedByName=ปลัดกระทรวงมหาดไทย')
+  const {text} = await client.get(`/personnel/orders/${items[0].id}`)
+  t.regex(text, />\s*ปลัดกระทรวงมหาดไทย\s*</)
+})
+
+test('a secondment by order has its units and its last day, and one without an order has neither', async (t) => {
+  const {open, province} = await openAsHead(t)
+  const {items} = await open(`${staff}/secondments?sort=until`)
+  t.like(items[0], {host: province.name, until: '2027-06-15'})
+  t.truthy(items[0].home)
+  t.like(items.at(-1), {home: null, host: null, until: null})
+})
+
+test('the list of heads names who acts until when, and says where no head is recorded', async (t) => {
+  const {open} = await openAsHead(t)
+  const {items} = await open('/personnel/directory/heads?not.state=present&sort=state')
+  const unrecorded = {state: th('staffDirectory.heads.state.unrecorded')}
+  t.like(items, [unrecorded, unrecorded, unrecorded, unrecorded, {acting: 'นางสาววราภรณ์ ปากดี', until: '2027-01-18'}])
+})

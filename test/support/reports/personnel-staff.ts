@@ -1,5 +1,7 @@
 // The reports on staff: headcounts, movements, retirements, contracts and probations.
 import type {Deps} from '#core'
+import {developmentRecordKeepingStartSource} from '#modules/development/records-begin.store.ts'
+import {createStartDateFinder} from '#services/settings'
 import type {Day} from '#thai'
 import {average, band, type ExpectedReports, fiscalQuarter, fiscalYear, tally} from './expected.ts'
 import {readOfficeIds} from './offices.ts'
@@ -44,6 +46,7 @@ async function readOfficials(db: Db) {
       agency: agencyOf(row.unitId),
       statusOn,
       postingOn,
+      postingDays: [...new Set(postings.get(row.id)?.flatMap(({validFrom}) => validFrom ?? []))],
       days: [
         ...new Set([row.enteredOn, ...(statuses.get(row.id) ?? []).flatMap(({validFrom}) => validFrom ?? [])]),
       ].sort(),
@@ -134,7 +137,42 @@ async function calculateTrainedShare(db: Db, day: Day, staff: Official[], agency
   )
 }
 
+const levelLadders = [
+  ['ปฏิบัติงาน', 'ชำนาญงาน', 'อาวุโส', 'ทักษะพิเศษ', 'อำนวยการสูง', 'บริหารต้น', 'บริหารสูง'],
+  ['ปฏิบัติการ', 'ชำนาญการ', 'ชำนาญการพิเศษ', 'เชี่ยวชาญ', 'ทรงคุณวุฒิ', 'บริหารต้น', 'บริหารสูง'],
+  ['ปฏิบัติงาน', 'ชำนาญงาน', 'อาวุโส', 'อำนวยการต้น', 'อำนวยการสูง', 'บริหารต้น', 'บริหารสูง'],
+  ['ปฏิบัติการ', 'ชำนาญการ', 'ชำนาญการพิเศษ', 'อำนวยการต้น'],
+  ['ปฏิบัติการ', 'ชำนาญการ', 'ชำนาญการพิเศษ', 'เชี่ยวชาญ', 'อำนวยการสูง'],
+]
+
+function isPromotedOn({postingOn}: Official, day: Day): boolean {
+  const [before = '', after = ''] = [postingOn(shift(day, -1)), postingOn(day)].map((post) =>
+    (post?.positionLevel ?? '').replace(/^(ต้น|สูง)$/, `${post?.positionType}$1`),
+  )
+  return levelLadders.some((ladder) => ladder.includes(before) && ladder.indexOf(before) < ladder.indexOf(after))
+}
+
+const promotions = (yearsAgo: number): ExpectedReports[string] => ({
+  account,
+  calculate: async (db, today) =>
+    (await readOfficials(db)).flatMap((row) =>
+      row.postingDays
+        .filter((day) => day > row.enteredOn && day <= today && fiscalYear(day) === fiscalYear(today) - yearsAgo)
+        .filter((day) => isPromotedOn(row, day))
+        .map((day) => `${row.id} ${day}`),
+    ),
+})
+
 export const expectedStaffReports: ExpectedReports = {
+  'movement.promotions.thisYear': promotions(0),
+  'movement.promotions.lastYear': promotions(1),
+  'movement.secondments.report': {
+    account,
+    calculate: async (db, today) =>
+      (await readOfficials(db))
+        .filter(({enteredOn, statusOn}) => enteredOn <= today && statusOn(today)?.status === 'ช่วยราชการ')
+        .map(({id}) => id),
+  },
   'roster.reports.headcount': countStaff((row) => [row.agency, row.personnelType]),
   'roster.reports.headcountAtYearEnd': {
     account,
@@ -215,6 +253,13 @@ export const expectedStaffReports: ExpectedReports = {
     async calculate(db, today) {
       const day = `${fiscalYear(today) - 544}-09-30`
       const staff = (await readOfficials(db)).filter(({servesOn}) => servesOn(day))
+      const beginsOn = await createStartDateFinder(developmentRecordKeepingStartSource)(db, today)
+      if (!beginsOn || beginsOn > day)
+        return tally(
+          staff,
+          ({agencyOn}) => [agencyOn(day)],
+          () => null,
+        )
       return calculateTrainedShare(db, day, staff, ({agencyOn}) => agencyOn(day))
     },
   },

@@ -302,6 +302,8 @@ export const agencyReports = [
 export const listsOfToday: Record<string, string> = {
   '/personnel/directory': 'hr-head',
   '/personnel/directory/chart': 'hr-head',
+  '/personnel/directory/heads': 'hr-head',
+  '/personnel/officials/secondments': 'hr-head',
   '/personnel/positions': 'hr-head',
   '/personnel/establishment': 'hr-head',
   '/personnel/establishment/print': 'hr-head',
@@ -325,9 +327,11 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
   'The running of the program, which counts no people or offices.': anyOf(`
     /(accounts?|api|help|settings|health|jobs|files|seals|sign-on|search|tables|line|start|documents|traffic)(/.*)?`),
   'It leads to an address that is read here.': anyOf('/personnel/officials/own'),
-  'The export of a list of today’s people.': anyOf('/personnel/(positions|establishment)/export.xlsx'),
+  'The export of a list of today’s people.': anyOf(
+    '/personnel/(positions|establishment|directory/heads|officials/secondments)/export.xlsx',
+  ),
   'It spans all years, and so names the agencies as they are called today.': anyOf(
-    '/personnel/officials/movements(/export.xlsx)?',
+    '/personnel/officials/(movements|promotions)(/export.xlsx)?',
   ),
   'It looks ahead from today.': anyOf(`
     /personnel/officials/(retirements|contracts|probations)(/export.xlsx|/notice)?

@@ -3,17 +3,15 @@
 import {canSome} from '#core'
 import {defineList, type ListColumn, type ListRequest, notApplicable, translatedCodes} from '#services/lists'
 import {createStartDateFinder} from '#services/settings'
-import {type Day, fullName} from '#thai'
+import type {Day} from '#thai'
 import {choiceFilter, readFilters} from '#web/fields'
 import {exportMovementsJob} from '../abilities.ts'
 import {agencyColumn, personnelCoverage, rankedLevelNames} from '../list-columns.ts'
 import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
-import {resolveOfficialScope} from '../official/list/list.ts'
-import {civilServant, formatPositionLevel, officialPath, officialsPath, personnelTypes} from '../official/official.ts'
+import {civilServant, formatPositionLevel, officialsPath, personnelTypes} from '../official/official.ts'
 import {personnelRecordsStartDateSource} from '../records-begin.store.ts'
-import {createFieldCheck} from '../roster/columns.ts'
 import {listReadableUnitOptions} from '../roster/roster.filter.ts'
-import {listUnitSpans, type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import {listUnitSpans, type UnitDirectory} from '../unit/unit-directory.ts'
 import {loadMovements, loadOrderedReasons, type Movement} from './movement.store.ts'
 import {
   canListMovements,
@@ -23,19 +21,14 @@ import {
   movementsPath,
   type OrderedReasons,
 } from './movement.ts'
+import {loadMovementAccess, movedNameColumn} from './movement-source.ts'
 
 const buildColumns = (
   {ability, t}: ListRequest,
   directory: UnitDirectory,
   ordered: OrderedReasons,
 ): ListColumn<Movement>[] => [
-  {
-    name: 'name',
-    label: t('personnel.official.name'),
-    value: ({name}) => `${name.firstName} ${name.surname}`,
-    text: ({name}) => fullName(name),
-    sortOnly: true,
-  },
+  movedNameColumn(t),
   {
     name: 'direction',
     label: t('movement.field.direction'),
@@ -109,15 +102,10 @@ export const movementList = defineList<Movement>({
     },
   ],
   async open(request) {
-    const {deps, ability, query, today, purpose, t} = request
+    const {deps, ability, query, today, t} = request
     const {moves} = readFilters(query, {moves: choiceFilter(['all'])})
     const unit = query.unit ?? ''
-    const directory = await unitDirectory(deps.db)
-    const {units} = resolveOfficialScope(ability, purpose === 'export' ? 'export' : 'read')
-    const may = createFieldCheck(ability)
-    const readable = new Set(
-      [...directory.keys()].filter((id) => (units?.includes(id) ?? true) && may({id: '', unitToday: id}, 'enteredOn')),
-    )
+    const {directory, readable, href} = await loadMovementAccess(request)
     const spans = unit ? listUnitSpans(directory, unit) : null
     const isListed = (id: string, day: Day) =>
       readable.has(id) && (!spans || spans.findLast(({from}) => from <= day)?.ids.has(id))
@@ -128,7 +116,7 @@ export const movementList = defineList<Movement>({
       readAll: () =>
         movements.filter((row) => isListed(row.unitId, row.servedOn) && (moves || row.reason !== 'other-agency')),
       shown: ['name', 'positionTitle', 'level', 'direction', 'reason', 'servedOn', 'effectiveOn', 'agency', 'kind'],
-      href: ({official: {id, unitId}}) => (may({id, unitToday: unitId}, 'id') ? officialPath(id) : null),
+      href,
       search: {},
       filters: () => [
         {name: 'unit', label: 'personnel.official.unit', options: listReadableUnitOptions(ability, directory, unit)},

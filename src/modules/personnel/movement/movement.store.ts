@@ -12,7 +12,8 @@ import {pluckIds} from '#lib'
 import {addDays, type Day} from '#thai'
 import type {OfficialNameParts} from '../entry/name-history.ts'
 import {loadFormerNameLookup} from '../official/moment/moment.names.ts'
-import {leftServiceStatus, resolveOfficialStatus} from '../official/official-status.ts'
+import {leftServiceStatus, resolveOfficialStatus, secondedStatus} from '../official/official-status.ts'
+import {isPromotion} from '../position/position-level.ts'
 import {officeIdOnDate, type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {
   type DatedStatus,
@@ -72,6 +73,48 @@ export type Movement = ServiceChange & {
   posting: Posting | null
 }
 
+export type Promotion = Pick<Movement, 'id' | 'day' | 'official' | 'name'> & {before: Posting; after: Posting}
+
+/** `unitId` is the unit in the file. `homeUnitId` is null unless the unit changed when the secondment began. */
+export type Secondment = Pick<Movement, 'id' | 'official' | 'name' | 'unitId' | 'posting'> & {
+  homeUnitId: string | null
+  since: Day | null
+  until: Day | null
+}
+
+/** Loads the period of each secondment that is under way. Its end is that of the next other status in the file. */
+async function loadSecondmentPeriods(db: Reader, today: Day) {
+  const statuses = db.selectFrom('officialStatus').where('supersededAt', 'is', null)
+  const rows = await statuses
+    .select(['officialId', 'validFrom', 'status'])
+    .where('officialId', 'in', statuses.select('officialId').where('status', '=', secondedStatus))
+    .orderBy('validFrom')
+    .orderBy('id')
+    .execute()
+  const periods = new Map<string, Pick<Secondment, 'since' | 'until'>>()
+  for (const [officialId, all] of Map.groupBy(rows, (row) => row.officialId)) {
+    const own = all.filter(({validFrom}, at) => all[at + 1]?.validFrom !== validFrom)
+    const passed = own.filter(({validFrom}) => (validFrom ?? '') <= today)
+    const first = passed[passed.findLastIndex(({status}) => status !== secondedStatus) + 1]
+    const back = own.slice(passed.length).find(({status}) => status !== secondedStatus)?.validFrom
+    if (first) periods.set(officialId, {since: first.validFrom, until: back ? addDays(back, -1) : null})
+  }
+  return periods
+}
+
+function toSecondment(
+  official: Official,
+  postings: readonly Posting[],
+  period: Pick<Secondment, 'since' | 'until'>,
+): Secondment {
+  const at = period.since === null ? -1 : postings.findIndex(({validFrom}) => validFrom === period.since)
+  const before = postings[at - 1]?.unitId ?? null
+  const homeUnitId = before === postings[at]?.unitId ? null : before
+  const posting = postings.at(-1) ?? null
+  const unitId = posting?.unitId ?? official.unitId
+  return {...period, id: official.id, official, name: official, posting, unitId, homeUnitId}
+}
+
 /** The staff of a unit that is merged into another one have not moved. */
 const listAgencyChanges = (postings: readonly Posting[], directory: UnitDirectory): ServiceChange[] =>
   postings.flatMap(({validFrom: day, unitId}, at): ServiceChange[] => {
@@ -80,6 +123,16 @@ const listAgencyChanges = (postings: readonly Posting[], directory: UnitDirector
     if (officeIdOnDate(directory, from.id, day) === officeIdOnDate(directory, unitId, day)) return []
     return (['left', 'joined'] as const).map((direction) => ({day, direction, reason: 'other-agency'}))
   })
+
+const listPromotions = (official: Official, postings: readonly Posting[], nameOn: (day: Day) => OfficialNameParts) =>
+  postings.flatMap((after, at): Promotion[] => {
+    const before = postings[at - 1]
+    const day = after.validFrom
+    if (!before || !day || day <= official.enteredOn || !isPromotion(before, after)) return []
+    return [{id: `${official.id} ${day}`, day, official, name: nameOn(day), before, after}]
+  })
+
+const latestFirst = (a: {day: Day}, b: {day: Day}) => (a.day === b.day ? 0 : a.day < b.day ? 1 : -1)
 
 const batchSize = 2000
 
@@ -126,20 +179,26 @@ async function loadBatch(db: Reader, after: string, today: Day) {
 }
 
 /**
- * Loads all movements up to today, latest first, without checking permissions. `undated` has the units of the
- * officials who have left on a date that is not recorded.
+ * Loads all movements and promotions up to today, latest first, and today's secondments, without checking permissions.
+ * `undated` has the units of the officials who have left on a date that is not recorded.
  */
 export const loadMovements = cached(async (db: Reader, today: Day) => {
   const directory = await unitDirectory(db)
   const statuses = await loadStatusesOfLeavers(db, today)
   const renamed = db.selectFrom('officialEntry').select('officialId as id').distinct().where('kind', '=', 'name')
   const nameOf = await loadFormerNameLookup(db, pluckIds(await renamed.execute()))
+  const periods = await loadSecondmentPeriods(db, today)
   const movements: Movement[] = []
+  const promotions: Promotion[] = []
+  const secondments: Secondment[] = []
   const undated: string[] = []
   for (let after: string | undefined = ''; after !== undefined; await yieldToEventLoop()) {
     const {officials, postings} = await loadBatch(db, after, today)
     for (const official of officials.filter(({enteredOn}) => enteredOn <= today)) {
       const own = postings.get(official.id) ?? []
+      promotions.push(...listPromotions(official, own, (day) => nameOf(official.id, day) ?? official))
+      const period = periods.get(official.id)
+      if (period) secondments.push(toSecondment(official, own, period))
       const history = statuses.get(official.id) ?? []
       const changes = listServiceChanges(official.enteredOn, history)
       const last = history.at(-1)
@@ -170,5 +229,5 @@ export const loadMovements = cached(async (db: Reader, today: Day) => {
     }
     after = officials[batchSize - 1]?.id
   }
-  return {movements: movements.sort((a, b) => (a.day === b.day ? 0 : a.day < b.day ? 1 : -1)), undated}
+  return {movements: movements.sort(latestFirst), promotions: promotions.sort(latestFirst), secondments, undated}
 })

@@ -12,6 +12,8 @@ import {
 } from '../official/official-status.ts'
 
 export const movementsPath = `${officialsPath}/movements`
+export const promotionsPath = `${officialsPath}/promotions`
+export const secondmentsPath = `${officialsPath}/secondments`
 
 /** The list of movements reveals dates of first appointment, so it needs the permission to read `enteredOn`. */
 export const canListMovements = (ability: Ability) => isPermittedInNamedUnit(ability, 'read', 'Official', 'enteredOn')

@@ -15,6 +15,8 @@ export type OfficialStatus = (typeof officialStatuses)[number]
 /** The status 'at work', which is the default. */
 export const atWorkStatus: OfficialStatus = 'ปฏิบัติราชการ'
 
+export const secondedStatus: OfficialStatus = 'ช่วยราชการ'
+
 export const studyLeaveStatus: OfficialStatus = 'ลาศึกษาต่อ'
 
 /**

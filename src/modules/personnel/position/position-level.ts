@@ -153,3 +153,20 @@ export function salaryCeiling(type: PositionType, level: PositionLevel, day: Day
   const baht = version?.baht[type]?.[level]
   return baht === undefined ? null : baht * 100
 }
+
+type TypeAndLevel = {positionType: string | null; positionLevel: string | null}
+
+const rankAmongAllLevels = ({positionType, positionLevel}: TypeAndLevel): number =>
+  rankedPositionLevels.findIndex(([type, level]) => level === positionLevel && type === (positionType ?? type))
+
+/**
+ * Whether a change of level is a promotion: to a higher level of the same type, or to a higher managerial or executive
+ * level. Any other change of type is a move (ย้าย).
+ */
+export function isPromotion(before: TypeAndLevel, after: TypeAndLevel): boolean {
+  const from = rankAmongAllLevels(before)
+  const to = rankAmongAllLevels(after)
+  const fromType = rankedPositionLevels[from]?.[0]
+  const toType = rankedPositionLevels[to]?.[0]
+  return from >= 0 && to > from && (fromType === toType || toType === 'อำนวยการ' || toType === 'บริหาร')
+}

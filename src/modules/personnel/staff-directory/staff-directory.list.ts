@@ -11,7 +11,7 @@ import {formatPositionName} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {listDirectoryStaff} from './staff-directory.store.ts'
-import {canReadStaffDirectory, organisationChartPath, staffDirectoryPath} from './staff-directory.ts'
+import {canReadStaffDirectory, organisationChartPath, staffDirectoryPath, unitHeadsPath} from './staff-directory.ts'
 
 /** Lists the active units of the provinces in which the user works or may read personnel files. */
 export async function loadDirectoryUnits(db: Reader, {ability, actor}: Caller) {
@@ -28,6 +28,7 @@ export async function loadDirectoryUnits(db: Reader, {ability, actor}: Caller) {
 export const listDirectoryTabs = (current: string, t: Translate) => [
   {label: t('staffDirectory.people'), href: staffDirectoryPath, current: current === staffDirectoryPath},
   {label: t('staffDirectory.chart'), href: organisationChartPath, current: current === organisationChartPath},
+  {label: t('staffDirectory.heads.title'), href: unitHeadsPath, current: current === unitHeadsPath},
 ]
 
 type Row = Record<'name' | 'post' | 'unit' | 'phone', string | null>

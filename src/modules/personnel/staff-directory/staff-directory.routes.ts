@@ -1,40 +1,24 @@
-import {type Caller, cached, can, type Deps, type Translate} from '#core'
+import {type Caller, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound, sumCounts} from '#lib'
 import {serveList} from '#services/lists'
-import {type Day, fullName, listPhoneNumbers} from '#thai'
+import {listPhoneNumbers} from '#thai'
 import {type Ctx, field, formGroup, pageHead, type Routes, show, translatorFor, withQuery} from '#web'
 import {loadEnteredOfficialCounts} from '../official/entered.store.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
-import {scoreUnitHeadLikelihood} from '../position/head-title.ts'
 import {findVisibleUnit, unitRows} from '../unit/unit.store.ts'
 import {isSubunitWithinOffice} from '../unit/unit.ts'
-import {type DirectoryUnit, unitDirectory} from '../unit/unit-directory.ts'
+import type {DirectoryUnit} from '../unit/unit-directory.ts'
 import {listDirectoryTabs, loadDirectoryUnits, staffDirectoryList} from './staff-directory.list.ts'
-import {listUnitHeadCandidates} from './staff-directory.store.ts'
 import {canReadStaffDirectory, organisationChartPath, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
-
-type Candidate = Awaited<ReturnType<typeof listUnitHeadCandidates>>[number]
-
-/** Finds a unit's head: the holder of its highest managerial position. Returns null if two people tie. */
-function headOf(unit: DirectoryUnit, staff: readonly Candidate[]) {
-  const rankOf = ({positionTitle, ...rank}: Candidate) =>
-    isSubunitWithinOffice(unit)
-      ? Number(/^(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|หน่วย)/.test(positionTitle ?? ''))
-      : scoreUnitHeadLikelihood(unit.name, {...rank, title: positionTitle ?? ''})
-  const highest = Math.max(...staff.map(rankOf))
-  const [head, other] = staff.filter((each) => highest > 0 && rankOf(each) === highest)
-  return head && !other ? {name: fullName(head), post: head.positionTitle} : null
-}
-
-const unitHeads = cached(async (db, today: Day) => {
-  const candidates = Map.groupBy(await listUnitHeadCandidates(db, today), ({unitId}) => unitId)
-  return new Map([...(await unitDirectory(db))].map(([id, unit]) => [id, headOf(unit, candidates.get(id) ?? [])]))
-})
+import {unitHeadList} from './unit-head.list.ts'
+import {loadUnitHeads, type UnitHead} from './unit-head.store.ts'
 
 type ChartNode = {
   name: string
   href: string
-  head: ReturnType<typeof headOf>
+  head: UnitHead['head']
+  /** Why no head is named. A work group need not have one. */
+  noHead: string | null
   count: number
   phone: string | null
   change: string | null
@@ -44,16 +28,19 @@ type ChartNode = {
 /** Builds the organisation chart along reporting lines. Each unit's count includes the staff of the units below it. */
 async function chartPage({db, clock}: Deps, caller: Caller, t: Translate) {
   const {units} = await loadDirectoryUnits(db, caller)
-  const heads = await unitHeads(db, clock.today())
+  const heads = await loadUnitHeads(db, clock.today())
   const {byUnit} = await loadEnteredOfficialCounts(db, clock.today())
   const reporting = Map.groupBy(units, ({reportsToId}) => reportsToId)
   function boxOf(unit: DirectoryUnit): ChartNode {
     const below = (reporting.get(unit.id) ?? []).map(boxOf)
     const own = (byUnit.get(unit.id) ?? []).filter(({status}) => !isDepartedStatus(status))
+    const {head = null, state = 'unrecorded'} = heads.get(unit.id) ?? {}
+    const isExplained = !head && (state !== 'unrecorded' || !isSubunitWithinOffice(unit))
     return {
       name: unit.name,
       href: withQuery(staffDirectoryPath, {unit: unit.id}),
-      head: heads.get(unit.id) ?? null,
+      head,
+      noHead: isExplained ? t(`staffDirectory.heads.state.${state}`) : null,
       count: sumCounts([...own.map(({officials}) => officials), ...below.map(({count}) => count)]),
       phone: unit.phone ?? null,
       change: can(caller.ability, 'setPhone', 'Unit', unit) ? unitPhonePath(unit.id) : null,
@@ -71,6 +58,7 @@ const isMobile = (number: string): boolean => /^0[689]\d{8}$/.test(number)
 
 export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
   serveList(router, deps, staffDirectoryList)
+  serveList(router, deps, unitHeadList)
   router.get(organisationChartPath, async (ctx) =>
     show(ctx, deps, 'personnel/staff-directory/chart', await chartPage(deps, allowedCaller(ctx), translatorFor(ctx))),
   )

@@ -4,7 +4,6 @@ import {loadEnteredOfficialsView} from '../official/entered.store.ts'
 import {parseOfficialListCursor} from '../official/list/list.ts'
 import {inServiceStatusFilterValue} from '../official/official-status.ts'
 import {bucketsFor, listOfficialsWithChosenColumns, type OfficialListRow} from '../official/search/index.ts'
-import {inServiceCondition} from '../official/staff.store.ts'
 
 /** Above this many units, one scan of the name index is faster than a scan for each unit. */
 const maxUnitsForSeparateScans = 12
@@ -33,17 +32,3 @@ export const listDirectoryStaff = cached(
     return listOfficialsWithChosenColumns<OfficialListRow>(db, question, await loadEnteredOfficialsView(db, today))
   },
 )
-
-/** Lists the serving officials whose position type or title suggests that they head a unit. */
-export const listUnitHeadCandidates = (db: Reader, today: Day) =>
-  db
-    .selectFrom('official')
-    .select(['unitId', 'title', 'firstName', 'surname', 'positionTitle', 'positionType', 'positionLevel'])
-    .where(inServiceCondition(today))
-    .where((where) =>
-      where.or([
-        where('positionType', 'in', ['บริหาร', 'อำนวยการ']),
-        ...['หัวหน้า%', 'ผู้อำนวยการ%', '%จังหวัด%', '%อำเภอ%'].map((title) => where('positionTitle', 'like', title)),
-      ]),
-    )
-    .execute()

@@ -5,6 +5,7 @@ import {canListOfficials} from '../roster/roster.ts'
 
 export const staffDirectoryPath = '/personnel/directory'
 export const organisationChartPath = `${staffDirectoryPath}/chart`
+export const unitHeadsPath = `${staffDirectoryPath}/heads`
 export const unitPhonePath = (id: string): string => `${staffDirectoryPath}/units/${id}`
 
 export const canReadStaffDirectory = (ability: Ability, {officialId}: Actor): boolean =>

@@ -56,6 +56,6 @@ test('the organisation chart counts staff including subunits, and names a head o
   const boxOf = (unitId: string) => top?.below.find(({name}) => name === units.find(({id}) => id === unitId)?.name)
   t.is(top?.count, 4)
   t.like(boxOf(own), {count: 2, head: {name: 'นายกมล ใจดี'}})
-  t.like(boxOf(other), {count: 2, head: null})
+  t.like(boxOf(other), {count: 2, head: null, noHead: 'บันทึกหัวหน้าไว้มากกว่าหนึ่งคน'})
   t.deepEqual(await listStatusOrHtmlErrors(await hr.get(`${directory}/chart`)), [])
 })

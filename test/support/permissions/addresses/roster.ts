@@ -1,6 +1,14 @@
 import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
 const registers: RouteAccess = ['hr-head', 'hr-officer', 'agency-clerk']
+const readsService: RouteAccess = [
+  'hr-head',
+  'hr-officer',
+  'agency-clerk',
+  'governor',
+  'deputy-governor',
+  'head-of-office',
+]
 const superiors: TestAccountName[] = ['governor', 'deputy-governor', 'head-of-office', 'unit-head']
 
 const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
@@ -13,18 +21,17 @@ export const buildRosterRouteAccess = (officials: TestAccountName[]): Record<str
   ...form('/personnel/officials/workbook/export', registers),
   'GET /personnel/officials/workbook/export.xlsx': registers,
   'GET /personnel/officials/workbook/export.csv': registers,
-  'GET /personnel/officials/movements': [
-    'hr-head',
-    'hr-officer',
-    'agency-clerk',
-    'governor',
-    'deputy-governor',
-    'head-of-office',
-  ],
+  'GET /personnel/officials/movements': readsService,
+  'GET /personnel/officials/promotions': readsService,
+  'GET /personnel/officials/promotions/export.xlsx': registers,
+  'GET /personnel/officials/secondments': readsService,
+  'GET /personnel/officials/secondments/export.xlsx': registers,
   ...form('/personnel/officials/movements/export', registers),
   'GET /personnel/officials/movements/export.xlsx': registers,
   'GET /personnel/directory': [...officials, ...superiors],
   'GET /personnel/directory/chart': [...officials, ...superiors],
+  'GET /personnel/directory/heads': [...officials, ...superiors],
+  'GET /personnel/directory/heads/export.xlsx': [...officials, ...superiors],
   ...form('/personnel/directory/units/:id', registers),
   // The page that hands over a departing official's work is open to any user who may reassign some of that work, in any
   // module.

@@ -6,6 +6,8 @@ import type {Routes} from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
 import {contractList} from '../../contract/contract.list.ts'
 import {movementList} from '../../movement/movement.list.ts'
+import {promotionList} from '../../movement/promotion.list.ts'
+import {secondmentList} from '../../movement/secondment.list.ts'
 import {probationList} from '../../probation/probation.list.ts'
 import {staffList} from '../../roster/roster.list.ts'
 import {officialPath, officialsPath, ownPersonnelFilePath, personnelWorkbookPath} from '../official.ts'
@@ -17,6 +19,8 @@ export function officialRoutes(router: Routes, deps: Deps): void {
     serveList(router, deps, list)
     listExportRoutes(router, deps, list)
   }
+  serveList(router, deps, promotionList)
+  serveList(router, deps, secondmentList)
   officialSearchRoutes(router, deps)
   router.get(ownPersonnelFilePath, (ctx) => {
     const {officialId} = ctx.state.caller.actor
