@@ -169,7 +169,11 @@ export const expectedReports: ExpectedReports = {
   'calibration.reports.gradesCompared': {
     account,
     calculate: async (db, today, _deps, {accountId}) =>
-      tally(await readLatestScores(db, today, accountId, {withPrevious: true}), ({roundId, grade}) => [roundId, grade]),
+      average(
+        await readLatestScores(db, today, accountId, {withPrevious: true}),
+        ({roundId}) => [roundId],
+        ({grade}) => (grade === 'ดีเด่น' ? 100 : 0),
+      ),
   },
   'calibration.reports.averages': {
     account,

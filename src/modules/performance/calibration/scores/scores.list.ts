@@ -122,6 +122,22 @@ function roundColumn(rounds: readonly CalibrationRound[], t: Translate): ListCol
   }
 }
 
+/** Builds a column of 100 or 0 for each rating, the highest first, so that a group's average is the rating's share. */
+function gradeShareColumns(rounds: readonly CalibrationRound[], t: Translate): ListColumn<Row>[] {
+  const grades = new Set(rounds.flatMap((round) => parseRatingBands(round).map(({grade}) => grade)))
+  // The report names the first column, so it must exist before there is any round.
+  return (grades.size > 0 ? [...grades] : [t('calibration.column.grade')]).map((grade, at) => ({
+    name: `gradeShare${at + 1}`,
+    label: t('calibration.column.gradeShare', {grade}),
+    kind: 'number',
+    value: (row) => (row.grade === grade ? 100 : 0),
+    sortOnly: true,
+    averagedOnly: true,
+    compared: true,
+    ...(at > 0 && {beside: 'avg:gradeShare1'}),
+  }))
+}
+
 /** Builds an event for each round of an export. */
 async function buildExportEvents(db: Reader, rounds: readonly CalibrationRound[], grade: string | null) {
   const details = {list: 'scores', ...(grade !== null && {grade})}
@@ -171,7 +187,7 @@ export const appraisalScoreList = defineList<Row>({
     },
     {
       title: 'calibration.reports.gradesCompared',
-      query: {compare: 'previous', countBy: 'round,grade'},
+      query: {compare: 'previous', countBy: 'round', measure: 'avg:gradeShare1'},
       keywords: 'ผลการประเมิน สัดส่วน ร้อยละ เทียบรอบก่อน ดีเด่น grades share previous round',
       allows: canCalibrate,
     },
@@ -216,7 +232,10 @@ export const appraisalScoreList = defineList<Row>({
     }
     return {
       ...(name && {title: `${t('calibration.scores.title')} ${name}`}),
-      columns: [...buildColumns({directory, grades, opinions}, t), ...(compare ? [roundColumn(rounds, t)] : [])],
+      columns: [
+        ...buildColumns({directory, grades, opinions}, t),
+        ...(compare ? [roundColumn(rounds, t), ...gradeShareColumns(rounds, t)] : []),
+      ],
       shown: [
         'name',
         'position',
