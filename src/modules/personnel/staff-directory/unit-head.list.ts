@@ -71,6 +71,7 @@ export const unitHeadList = defineList<Row>({
           })
       },
       href: ({id}) => `${unitsPath}/${id}`,
+      isSecretRow: ({acting}) => acting?.isSecret ?? false,
       notes: [t('staffDirectory.heads.note')],
       page: () => ({lead: t('staffDirectory.heads.lead', {day: today}), tabs: listDirectoryTabs(unitHeadsPath, t)}),
     }
