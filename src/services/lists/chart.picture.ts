@@ -25,8 +25,9 @@ export async function loadChartSlide<Row>(view: ListView<Row>): Promise<ChartSli
 
   const chart = buildSummaryChart(view, summary)
   const {measure} = arrangement
-  const {count, figures} = summary.cellAt(null)
-  const figure = measure && figures[0] ? formatFigure(measure, figures[0], t) : formatWithCommas(count)
+  const {count, figures, isUnknown} = summary.cellAt(null)
+  const known = measure && figures[0] ? formatFigure(measure, figures[0], t) : formatWithCommas(count)
+  const figure = isUnknown ? t('list.unknownFigure') : known
   const localise = (text: string) => localiseTerms(text, request)
   const conditions = await describeConditions(view)
   const report = await findReportTitle(view)
@@ -37,7 +38,7 @@ export async function loadChartSlide<Row>(view: ListView<Row>): Promise<ChartSli
       chart.title,
       ...(isComparison(view, summary)
         ? []
-        : [t(measure?.isAverage ? 'chart.overallAverage' : 'chart.total', {figure})]),
+        : [t(measure?.isAverage && !measure.column.isShare ? 'chart.overallAverage' : 'chart.total', {figure})]),
       ...(measure?.column.kind === 'money' && !/บาท|baht/i.test(chart.title) ? [t('chart.inBaht')] : []),
     ].join(' · '),
     chart,

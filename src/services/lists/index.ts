@@ -25,6 +25,7 @@ export {
   instantValues,
   type ListColumn,
   notApplicable,
+  shareOfRecords,
   toPlainNumber,
   translatedCodes,
 } from './list-column.ts'

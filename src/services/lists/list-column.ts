@@ -82,6 +82,8 @@ export type ListColumn<Row> = {
   compared?: boolean
   /** Set this for a number whose sum means nothing, such as an age or a score. It can still be averaged. */
   averagedOnly?: boolean
+  /** Set by `shareOfRecords`. The column's label already names its average. */
+  isShare?: boolean
   /** If true, a total takes only the highest value among the rows of one record. See `ListSource.recordIdOf`. */
   summedOncePerRecord?: boolean
 }
@@ -105,6 +107,9 @@ export const fiscalYearColumn = <Row extends {fiscalYear: number}>(t: Translate)
 
 /** The type of a column of days that something has been open or overdue. */
 export const ageInDays = {kind: 'number', sortOnly: true, averagedOnly: true, bands: [31, 91, 181, 366]} as const
+
+/** The type of a column of 100 or 0, whose average is the percentage of the records that have 100. */
+export const shareOfRecords = {kind: 'number', sortOnly: true, averagedOnly: true, isShare: true} as const
 
 /** The values of a column of instants. They are shown with their time, and sorted, filtered and grouped by their day. */
 export const instantValues = <Row>(instantOf: (row: Row) => string | null, lang: Lang) => ({

@@ -71,7 +71,8 @@ async function buildSummaryContent<Row>(view: ListView<Row>, summary: Summary<Ro
     ],
     widths: [40],
     numberFormats: [undefined, ...figureFormats],
-    chart: chart.categories.length > 0 ? {sheet: t('chart.sheet'), chart, numberFormat} : null,
+    chart:
+      chart.categories.length > 0 && chart.series.length > 0 ? {sheet: t('chart.sheet'), chart, numberFormat} : null,
     rows,
     count: rows.length,
     notes: [

@@ -15,7 +15,9 @@ import {
 } from './summary.ts'
 
 export const formatMeasureLabel = <Row>(measure: Measure<Row> | null, t: Translate): string =>
-  measure ? t(measure.isAverage ? 'list.averageOf' : 'list.sumOf', {column: measure.column.label}) : t('list.count')
+  measure
+    ? t(measure.isAverage && !measure.column.isShare ? 'list.averageOf' : 'list.sumOf', {column: measure.column.label})
+    : t('list.count')
 
 /** A null key stands for the row or column of totals. */
 export const formatKeyLabel = <Row>({dimension}: Axis<Row>, key: string | null, t: Translate): string =>
@@ -142,7 +144,12 @@ export function buildSummaryTable<Row>(view: ListView<Row>, summary: Summary<Row
     // The last row of a long table is not on the first screen.
     overall:
       lines.length > 10 && overall
-        ? t(arrangement.measure?.isAverage ? 'chart.overallAverage' : 'chart.total', {figure: overall.text})
+        ? t(
+            arrangement.measure?.isAverage && !arrangement.measure.column.isShare
+              ? 'chart.overallAverage'
+              : 'chart.total',
+            {figure: overall.text},
+          )
         : null,
     heading: down.dimension.label,
     isCross: across !== null,

@@ -79,6 +79,9 @@ export function listTableMeasures<Row>(
   return [measure, ...others.map((column) => ({column, isAverage: column.averagedOnly === true}))]
 }
 
+/** A single old record would otherwise bring a line for every period before the records begin. */
+const maxUnknownPeriods = 4
+
 /**
  * Lists the periods without rows, because a quarter in which nothing happened is part of the answer. They run over the
  * filtered range up to today, or else from the first row to the last.
@@ -101,9 +104,9 @@ function listEmptyPeriods<Row>(
     if (!first || day < first) first = day
     if (!last || day > last) last = day
   }
-  // A single old record would otherwise bring a line for every period before the records begin.
-  if (first && completeFrom && !range?.from && first < completeFrom) first = completeFrom
-  return first && last && first <= last ? listPeriodsBetween(periodOf, first, last) : []
+  const periods = first && last ? listPeriodsBetween(periodOf, first, last) : []
+  const recorded = completeFrom ? periods.filter((key) => key >= periodOf(completeFrom)) : periods
+  return !range?.from && periods.length - recorded.length > maxUnknownPeriods ? recorded : periods
 }
 
 /** With more values than this across the top, the table is turned if that makes it narrower. */
@@ -168,10 +171,17 @@ export function summarise<Row>(
   const firstPeriods = axes.map(({dimension}) => completeFrom && dimension.periodOf?.(completeFrom))
   const isBeforeRecords = (key: string | null, index: number) =>
     key !== null && isKnownGroupKey(key) && key < (firstPeriods[index] ?? '')
+  const isAllBeforeRecords =
+    completeFrom !== undefined &&
+    (arrangement.ranges.some(({column, to}) => column.kind === 'day' && to !== null && String(to) < completeFrom) ||
+      arrangement.selections.some(
+        ({dimension: {periodOf}, key, isExcluded}) =>
+          periodOf && !isExcluded && isKnownGroupKey(key) && key < periodOf(completeFrom),
+      ))
   const unknown: Totals = {count: 0, figures: measures.map(() => ({value: null, missing: 0})), isUnknown: true}
   const totalsAt: Summary<Row>['totalsAt'] = (firstKey, secondKey = null) => {
     const totals = calculateAt(firstKey, secondKey)
-    return totals.count === 0 && [firstKey, secondKey].some(isBeforeRecords) ? unknown : totals
+    return totals.count === 0 && (isAllBeforeRecords || [firstKey, secondKey].some(isBeforeRecords)) ? unknown : totals
   }
   if (second && second.keys.length > Math.max(maxValuesAcross, first.keys.length))
     return {

@@ -25,13 +25,16 @@ import {mandateEndDate, mandatePath, mandateState, mandatesPath} from './mandate
 /** `href` leads to the mandate or to its personnel order. It is null if the reader may open neither. */
 type Row = MandateRow & {href: string | null}
 
+const findOrderKind = ({modules}: ListRequest['deps']) => modules.map(({records}) => records?.Order).find(Boolean)
+
 /**
  * Reads the mandates that the reader may open. Readers of personnel orders also get the mandates of those orders, and
  * the ones recorded from paper, which the page of their unit announces.
  */
-async function readRows({deps: {db, modules}, ability, actor}: ListRequest): Promise<Row[]> {
+async function readRows({deps, ability, actor}: ListRequest): Promise<Row[]> {
+  const {db} = deps
   const own = (await visibleMandates(db, ability)).map((row) => ({...row, href: mandatePath(row.id)}))
-  const orders = modules.map(({records}) => records?.Order).find(Boolean)
+  const orders = findOrderKind(deps)
   const readableOrders = orders?.readable(db, ability)
   if (!readableOrders) return own
   const ownById = new Map(own.map((row) => [row.id, row]))
@@ -135,12 +138,20 @@ export const mandateList = defineList<Row>({
     },
   ],
   async open(request) {
-    const {ability, t} = request
+    const {deps, ability, t} = request
+    const secretIds = new Set<string | null>()
     const mayRecord = canSome(ability, 'record', 'Mandate')
     return {
       columns: (await buildColumns(request)).map(hideUnannounced),
       shown: ['name', 'position', 'kind', 'office', 'unit', 'order', 'fromDay', 'toDay', 'state'],
-      readAll: () => readRows(request),
+      async readAll() {
+        const rows = await readRows(request)
+        const orders = findOrderKind(deps)
+        for (const id of new Set(rows.flatMap(({orderId}) => orderId ?? [])))
+          if (await orders?.isSecret?.(deps, id)) secretIds.add(id)
+        return rows
+      },
+      isSecretRow: ({orderId}) => secretIds.has(orderId),
       href: ({href}) => href,
       notes: [t('mandate.accountsOnly')],
       page: () => ({

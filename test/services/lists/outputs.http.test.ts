@@ -3,6 +3,7 @@ import test, {type ExecutionContext} from 'ava'
 import {type Client, serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
+import {downloadWorkbookAsCsv} from '../../support/modules/integrity/traces.ts'
 import {rowText} from '../../support/pages/list-rows.ts'
 import {signedInClient} from '../../support/people.ts'
 
@@ -84,6 +85,19 @@ test('what has a secret row is marked as secret, and is not once that row is lef
   await deps.db.updateTable('committee').set({kind: 'fact-finding'}).execute()
   t.deepEqual(await listSecrecy(), [true, true, true])
   const hr = await as('hr-head')
+  const {orderId} = await deps.db
+    .selectFrom('mandate')
+    .select('orderId')
+    .where('orderId', 'is not', null)
+    .executeTakeFirstOrThrow()
+  for (const secret of [0, 1]) {
+    await deps.db
+      .updateTable('personnelOrder')
+      .set({secret})
+      .$if(secret === 1, (all) => all.where('id', '=', orderId))
+      .execute()
+    t.is(Boolean((await readPage(await as('governor'), '/mandates?print=all')).secret), secret === 1)
+  }
   for (const href of ['/integrity/complaints', '/integrity/cases', '/compliance/results'])
     t.regex((await download(hr, `${href}/export.xlsx`)).name, /\(ลับ\)/, href)
   t.notRegex((await download(hr, '/compliance/results/export.xlsx?rule=civil-service/retirement-date')).name, /\(ลับ\)/)
@@ -109,4 +123,18 @@ test('a table offers other periods, gives shares, and says when a state brings i
   const byState = await readPage(centre, `${matters}?countBy=receivedOn:quarter,state`)
   const included = byState.summary.total.count - byQuarter.summary.total.count
   t.regex(byState.notes.join('\n'), new RegExp(`นับรวม.* ${included} รายการ`))
+})
+
+test('a table of a period before the records begin has an unknown total, on the page and in its downloads', async (t) => {
+  const hr = await (await openOffice(t)).as('hr-head')
+  const forms = '/personnel/leave/records'
+  for (const period of ['in.fromDay=lastFiscalYear', 'is.fromDay=2568'])
+    for (const table of ['fromDay:month,kind&measure=sum:days', 'fromDay:quarter', 'kind']) {
+      const query = `${period}&countBy=${table}`
+      const {summary, summaryChart} = await readPage(hr, `${forms}?${query}`)
+      t.is(summary?.total.cells.at(-1).text ?? 'ไม่ทราบ', 'ไม่ทราบ', query)
+      t.regex((await downloadWorkbookAsCsv(hr, `${forms}/export.xlsx?${query}`)).text, /^รวม,ไม่ทราบ/m, query)
+      if (summaryChart) t.is((await hr.get(summaryChart.download)).status, 200, query)
+    }
+  t.true((await readPage(hr, `${forms}?in.fromDay=thisFiscalYear&countBy=kind`)).summary.total.cells[0].value > 0)
 })

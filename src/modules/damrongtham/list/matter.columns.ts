@@ -1,6 +1,6 @@
 // The columns of the list of matters. None of them describes a petitioner.
 import {agencyColumn, type UnitDirectory} from '#modules/personnel'
-import {hiddenValue, type ListColumn, notApplicable, translatedCodes} from '#services/lists'
+import {hiddenValue, type ListColumn, notApplicable, shareOfRecords, translatedCodes} from '#services/lists'
 import {daysBetween, formatDay} from '#thai'
 import type {PageViewerContext} from '#web'
 import {
@@ -108,11 +108,9 @@ export function buildMatterColumns(directory: UnitDirectory, {today, lang, t}: P
     {
       name: 'closedRate',
       label: t('desk.list.closedRate'),
-      kind: 'number',
+      ...shareOfRecords,
       value: (row) =>
         isMatterOpen(row) ? 0 : row.state === 'closed' && row.outcome !== 'mistaken' ? 100 : notApplicable,
-      sortOnly: true,
-      averagedOnly: true,
     },
   ]
 }

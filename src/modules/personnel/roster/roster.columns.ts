@@ -1,7 +1,7 @@
 // The columns of the staff list.
 import {type Ability, type Translate, translator} from '#core'
 import {createObjectCache} from '#lib'
-import {type ListColumn, translatedCodes} from '#services/lists'
+import {type ListColumn, shareOfRecords, translatedCodes} from '#services/lists'
 import {type Lang, maskNationalId} from '#thai'
 import {educationLevels} from '../entry/education.ts'
 import {agencyColumn, ownUnitLabel, rankedLevelNames} from '../list-columns.ts'
@@ -106,8 +106,8 @@ function buildFileColumns(names: readonly FileColumnName[], isExport: boolean, t
     degrees: {sortOnly: true},
     lastTrainedOn: {...day, unrecordedLabel: t('roster.neverTrained')},
     trainedInYear: {
-      kind: 'number',
-      averagedOnly: true,
+      ...shareOfRecords,
+      sortOnly: false,
       format: (percent) => describeTraining(String(percent)),
       valueLabel: describeTraining,
     },

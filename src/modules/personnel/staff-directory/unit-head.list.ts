@@ -1,5 +1,5 @@
 // The list of the agencies with their heads and acting heads of today.
-import {can} from '#core'
+import {can, canSome} from '#core'
 import {defineList, notApplicable, translatedCodes} from '#services/lists'
 import {agencyColumn} from '../list-columns.ts'
 import {isSubunitWithinOffice, unitsPath} from '../unit/unit.ts'
@@ -71,7 +71,7 @@ export const unitHeadList = defineList<Row>({
           })
       },
       href: ({id}) => `${unitsPath}/${id}`,
-      isSecretRow: ({acting}) => acting?.isSecret ?? false,
+      ...(canSome(ability, 'read', 'Order') && {isSecretRow: ({acting}: Row) => acting?.isSecret ?? false}),
       notes: [t('staffDirectory.heads.note')],
       page: () => ({lead: t('staffDirectory.heads.lead', {day: today}), tabs: listDirectoryTabs(unitHeadsPath, t)}),
     }

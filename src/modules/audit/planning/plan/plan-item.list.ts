@@ -7,6 +7,7 @@ import {
   type ListColumn,
   type ListRequest,
   notApplicable,
+  shareOfRecords,
   translatedCodes,
 } from '#services/lists'
 import {fiscalYearOf} from '#thai'
@@ -114,7 +115,7 @@ async function buildColumns({deps, t}: ListRequest): Promise<ListColumn<Row>[]> 
       tone: (row) => stateTones[row.state],
     },
     {...named('doneOn'), kind: 'day', value: (row) => (isDone(row) ? row.doneOn : notApplicable)},
-    {...quantity, ...named('percentDone'), value: (row) => (isDone(row) ? 100 : 0), averagedOnly: true},
+    {...shareOfRecords, ...named('percentDone'), value: (row) => (isDone(row) ? 100 : 0)},
     {...quantity, ...named('done'), value: (row) => Number(isDone(row)), beside: 'avg:percentDone'},
   ]
 }

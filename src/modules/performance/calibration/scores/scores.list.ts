@@ -15,6 +15,7 @@ import {
   type ListQuery,
   type ListRequest,
   notApplicable,
+  shareOfRecords,
   translatedCodes,
 } from '#services/lists'
 import {toUntranslatedOptions} from '#web'
@@ -129,10 +130,8 @@ function gradeShareColumns(rounds: readonly CalibrationRound[], t: Translate): L
   return (grades.size > 0 ? [...grades] : [t('calibration.column.grade')]).map((grade, at) => ({
     name: `gradeShare${at + 1}`,
     label: t('calibration.column.gradeShare', {grade}),
-    kind: 'number',
+    ...shareOfRecords,
     value: (row) => (row.grade === grade ? 100 : 0),
-    sortOnly: true,
-    averagedOnly: true,
     compared: true,
     ...(at > 0 && {beside: 'avg:gradeShare1'}),
   }))
