@@ -178,7 +178,7 @@ const afterCrawl = (title: string, check: (t: ExecutionContext, result: Awaited<
  */
 const byRecords: [RegExp, TestAccountName[]][] = [
   [
-    /^\/(committees|meetings(\/attendance)?|resolutions(\/tasks)?)(\/export\.xlsx)?$/,
+    /^\/(committees(\/seats)?|meetings(\/attendance)?|resolutions(\/tasks)?)(\/export\.xlsx)?$/,
     ['governor', 'deputy-governor', 'member', 'unit-head'],
   ],
   [/^\/personnel\/salary-rounds$/, ['deputy-governor', 'member', 'unit-head']],

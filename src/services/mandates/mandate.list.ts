@@ -127,7 +127,7 @@ export const mandateList = defineList<Row>({
   area: 'office',
   offers: readsOthersMandates,
   coverage: {
-    wholeFor: ['governor', 'deputy-governor', 'front-office', 'hr-head', 'hr-officer'],
+    wholeFor: ['governor', 'deputy-governor', 'front-office'],
     note: 'list.covers.readable',
   },
   reports: [

@@ -107,7 +107,7 @@ test('the page of reports offers nothing that would cover only the reader himsel
   const nobody = await serve(t, deps)
   for (const [account, withheld] of [
     ['governor', /decision\.reports\.waiting/],
-    ['hr-head', /mandate\.reports\.inForce/],
+    ['centre-head', /mandate\.reports\.inForce/],
     ['chief-auditor', /agreement\.reports|retirements|contracts|probations/],
   ] as const) {
     const page = JSON.stringify(await readPage(await signedInClient(deps, nobody, account), '/reports'))
