@@ -11,8 +11,8 @@ import {disablePermissionReplay} from '../support/permissions/replay.ts'
 
 const accounts = ['hr-head', 'chief-auditor', 'secretary', 'centre-head', 'admin']
 const downloadPattern = /\/(export\.(xlsx|csv)|print)$/
-/** The sheet that is signed for a month is a document of its own, and not a printout of the list. */
-const monthlySheet = '/recorded-later/print'
+/** A month's sheet for signature, a year's plan and the record of processing are documents, and not printouts of a list. */
+const documents = ['/recorded-later/print', '/damrongtham/mobile/print', '/duties/privacy/activities/print']
 const notFilters = /^(after|before|below|skip|page|sort|order|countBy|panel|measure|print|chart|report|lang)$/
 
 const decode = (html: string) => html.replaceAll('&#x3D;', '=').replaceAll('&amp;', '&')
@@ -68,7 +68,7 @@ onceOf(test)('a filter that changes the rows of a list changes its printout and 
           listLinks(html)
             .map((href) => [href.split('?')[0] ?? '', href] as const)
             .filter(
-              ([target]) => ![path, monthlySheet].includes(target) && target.replace(downloadPattern, '') === path,
+              ([target]) => ![path, ...documents].includes(target) && target.replace(downloadPattern, '') === path,
             ),
         )
       const read = async (href: string) =>

@@ -1,4 +1,5 @@
 // The training in the personnel files, with a row for each time that an official attended.
+import {translator} from '#core'
 import {personnelCoverage} from '#modules/personnel'
 import {defineList, translatedCodes} from '#services/lists'
 import {createStartDateFinder} from '#services/settings'
@@ -43,7 +44,12 @@ export const trainingList = defineList<FileEntry>({
       ...(await openFileEntries(request, 'training', [
         {...detail('course'), width: 'widest', isSelfExplanatory: true},
         {...detail('trainingKind'), ...translatedCodes(trainingKinds, 'entry.value.trainingKind', t)},
-        {...detail('organiser'), under: 'course'},
+        {
+          ...detail('organiser'),
+          // The province's own courses are filed under this Thai word.
+          valueLabel: (name) => (name === translator('th')('course.provider.own') ? t('course.provider.own') : name),
+          under: 'course',
+        },
         {name: 'startsOn', label: t('course.field.startsOn'), kind: 'day', value: (row) => row.validFrom},
         {name: 'endsOn', label: t('course.field.endsOn'), kind: 'day', value: (row) => row.validTo, sortOnly: true},
         {...detail('hours'), kind: 'number', sortOnly: true, summed: true, bands: [7, 19, 61]},

@@ -38,7 +38,10 @@ export const fiscalYearFilter =
   }
 
 export const listRelativeYearOptions = (today: Day, t: Translate) =>
-  relativeYears.map(({value, offset, label}) => ({value, label: `${t(label)} (${fiscalYearOf(today) + offset})`}))
+  relativeYears.map(({value, offset, label}) => ({
+    value,
+    label: `${t(label)} · ${t('date.fy', {year: fiscalYearOf(today) + offset})}`,
+  }))
 
 export const buildFilterProblem = (field: string): Problem => ({field, message: {key: 'list.invalidFilter'}})
 

@@ -48,7 +48,7 @@ const exceptions: [RegExp, string][] = [
   ],
   [/^\/duties\/(years|items)\/:id/, 'a checklist’s source and requirements, which are copied into Thai reports'],
   [
-    /^\/(meetings\/offers|appraisal\/rounds\/:id|duties\/control\/reports\/:id|audit\/annual-reports\/:id.*)$/,
+    /^\/(meetings\/offers\??|appraisal\/rounds\/:id|duties\/control\/reports\/:id|audit\/annual-reports\/:id.*)$/,
     'wording proposed for a Thai document',
   ],
 ]

@@ -325,7 +325,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /personnel/leave/totals/:half/statement /personnel/positions/from-officials
     /personnel/salary-rounds/:id/letters/parts`),
   'The running of the program, which counts no people or offices.': anyOf(`
-    /(accounts?|api|help|settings|health|jobs|files|seals|sign-on|search|tables|line|start|documents|traffic)(/.*)?`),
+    /(accounts?|api|help|settings|health|jobs|files|seals|sign-on|search|tables|line|start|documents|traffic|reports)(/.*)?`),
   'It leads to an address that is read here.': anyOf('/personnel/officials/own'),
   'The export of a list of today’s people.': anyOf(
     '/personnel/(positions|establishment|directory/heads|officials/secondments)/export.xlsx',

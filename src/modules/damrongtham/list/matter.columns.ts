@@ -66,7 +66,7 @@ export function buildMatterColumns(directory: UnitDirectory, {today, lang, t}: P
       tone: (row) => matterStateBadge(row.state === 'closed' ? row : {state: row.state, outcome: null}, t).tone,
       remarks: (row) => [row.state === 'handed-over' && describeNotification(row)],
     },
-    {...content('subdistrict'), under: 'district'},
+    {...content('subdistrict'), valueLabel: (name) => `ตำบล${name}`, under: 'district'},
     content('channel'),
     {...content('nature'), ...translatedCodes(matterNatures, 'matter.nature', t)},
     content('importance'),
