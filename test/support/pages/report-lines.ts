@@ -1,6 +1,8 @@
 import type {Client} from '../client.ts'
 import {downloadWorkbookAsCsv} from '../modules/integrity/traces.ts'
 
+const printingDate = /จัดทำเมื่อ \d+ \S+ พ\.ศ\. \d{4}/
+
 const toText = (html: string) =>
   (/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? html)
     .replace(/<(script|style|select|datalist)[\s\S]*?<\/\1>/g, '')
@@ -18,7 +20,12 @@ export async function readReportLines(client: Client, address: string): Promise<
   if (status !== 200) throw new Error(`${address} answers ${status}`)
   return (isSheet || /\.csv(\?|$)/.test(address) ? text : toText(text))
     .split('\n')
-    .map((line) => line.replace(/\p{Cf}/gu, '').trim())
+    .map((line) =>
+      line
+        .replace(/\p{Cf}/gu, '')
+        .replace(printingDate, '')
+        .trim(),
+    )
     .filter(Boolean)
 }
 

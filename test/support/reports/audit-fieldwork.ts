@@ -209,11 +209,12 @@ export const fieldworkReports: ExpectedReports = {
   },
   'auditorDays.reports.byYear': {
     account,
-    calculate: async (db, today) =>
-      tally(
-        await readAuditorDays(db, today),
-        (row) => [row.officialId, row.fiscalYear],
-        ({actual}) => actual,
-      ),
+    async calculate(db, today) {
+      const rows = await readAuditorDays(db, today)
+      const keysOf = (row: (typeof rows)[number]) => [row.officialId, row.fiscalYear]
+      // The 0 of an audit that has not begun does not make the days of another audit known.
+      const begun = rows.filter(({actual}) => actual !== 0)
+      return {...tally(rows, keysOf, () => 0), ...tally(begun, keysOf, ({actual}) => actual)}
+    },
   },
 }

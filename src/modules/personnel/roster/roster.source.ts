@@ -42,14 +42,15 @@ async function listTrainingNotes({deps, today, t}: ListRequest, day: Day): Promi
 
 /** Lists the caveats on the figures: approximate ages, the limits of another date, and those who have moved away. */
 export async function listRosterNotes(request: ListRequest, filter: RosterFilter, columnNames: readonly string[]) {
-  const {deps, ability, today, t} = request
+  const {deps, ability, query, purpose, today, t} = request
   const day = filter.moment?.asOf ?? today
   return [
     ...(columnNames.includes('age') && !canReadRosterColumn(ability, 'birthDate') ? [t('roster.note.age')] : []),
     ...(columnNames.includes('trainedInYear') ? await listTrainingNotes(request, day) : []),
     ...(day !== today && columnNames.length > 0 ? [t('roster.note.undated')] : []),
     ...(excludesRetirees(filter, today) && columnNames.length > 0 ? [t('roster.note.ahead')] : []),
-    ...(day < today ? await listMovedOutNotes(deps.db, ability, day, t) : []),
+    // A table counts those who have moved away, so only a list of names lacks them.
+    ...(day < today && (purpose === 'api' || !query.countBy) ? await listMovedOutNotes(deps.db, ability, day, t) : []),
   ]
 }
 

@@ -10,7 +10,7 @@ import {
   shareOfRecords,
   translatedCodes,
 } from '#services/lists'
-import {fiscalYearOf} from '#thai'
+import {fiscalYearEnd, fiscalYearOf} from '#thai'
 import {auditKinds} from '../../audit-kind.ts'
 import {auditPath} from '../../audit-tabs.ts'
 import {formatAgenciesBriefly} from '../../fieldwork/agency/engagement-agency.ts'
@@ -77,8 +77,9 @@ type Row = Awaited<ReturnType<typeof listApprovedItems>>[number]
 
 const isDone = ({state}: Row) => state === 'done'
 
-async function buildColumns({deps, t}: ListRequest): Promise<ListColumn<Row>[]> {
-  const directory = await unitDirectory(deps.db)
+/** @param year agencies are named as at the end of this fiscal year */
+async function buildColumns({deps, t}: ListRequest, year: number): Promise<ListColumn<Row>[]> {
+  const directory = await unitDirectory(deps.db, fiscalYearEnd(year))
   const named = (name: string) => ({name, label: t(`planProgress.column.${name}`)})
   const quantity = {kind: 'number', sortOnly: true} as const
   return [
@@ -88,6 +89,7 @@ async function buildColumns({deps, t}: ListRequest): Promise<ListColumn<Row>[]> 
         name: 'agency',
         label: t('engagement.fact.agency'),
         unitOf: (row: Row) => row.agencyId,
+        dayOf: (row) => fiscalYearEnd(row.fiscalYear),
       }),
       text: (row) =>
         formatAgenciesBriefly(directory.get(row.agencyId)?.label ?? '', listPlanItemAgencyIds(row).length - 1),
@@ -147,7 +149,7 @@ export const planProgressList = defineList<Row>({
     const percent = Math.round((done * 10_000) / rows.length) / 100
     return {
       title: t(period.isAllYears ? 'planProgress.ofAllYears' : 'planProgress.ofYear', {year: period.year}),
-      columns: await buildColumns(request),
+      columns: await buildColumns(request, period.year),
       shown: ['what', 'agency', ...(period.isAllYears ? ['fiscalYear'] : []), 'kind', 'personDays', 'state', 'doneOn'],
       readAll: () => rows,
       href: ({engagementId, planId}) => (engagementId ? engagementPath(engagementId) : planPath(planId)),
