@@ -132,7 +132,7 @@ async function office(t: ExecutionContext) {
     /** Returns the text of the official's personnel file and service record, as an HR officer sees them. */
     async fileOf(name: string): Promise<{file: string; record: string}> {
       await officer.goto(`/personnel/officials?${new URLSearchParams({q: name})}`)
-      await link(officer, name)
+      await officer.locator('.row-link', {hasText: name}).first().click()
       await officer.waitForURL(/officials\/\w+$/)
       const file = await officer.locator('main').innerText()
       await officer.goto(`${pathOf(officer)}/record`)

@@ -4,6 +4,7 @@
 export const longRecordExceptions: Record<string, string> = {
   '/decisions/:id': 'Whoever is to sign reads the whole text first. For other readers a long text is folded.',
   '/meetings/:id/items/:item': 'A member comes to read the item’s enclosures, so their pages are shown unfolded.',
+  '/personnel/leave/totals/:half': 'It is the list of a half-year, with 50 rows on a page.',
   '/audit/engagements/:id/ledgers/:ledgerId':
     'Its first page is folded. A later page is opened to read its 50 rows, and shows them all.',
 }

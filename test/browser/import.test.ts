@@ -117,7 +117,7 @@ test.serial('an import can be undone as long as no one has changed its rows', as
   await describeUntil(page, () => confirm(page, 'ย้อนกลับการนำเข้า', 'ยืนยันการย้อนกลับ'), 'ย้อนกลับการนำเข้าแล้ว')
   t.is((await count()).length, 390)
   await page.goto(`/personnel/officials?q=${encodeURIComponent(personnelWorkbookRow(1).surname as string)}`)
-  await page.getByText('ไม่พบบุคลากรตามที่ค้นหา').waitFor()
+  await page.getByText('ไม่มีรายการที่ตรงกับตัวกรอง').waitFor()
 })
 
 test.serial(

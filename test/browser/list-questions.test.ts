@@ -54,8 +54,8 @@ async function openFirstCount(t: ExecutionContext, page: Page): Promise<Locator>
 }
 
 test.serial('HR finds the vacant posts by level within five clicks', async (t) => {
-  const page = await ask(t, 'hr-head', '/personnel/positions', (main) => [linkNamed(main, 'ตำแหน่งว่าง แยกตามระดับ')])
-  t.is((await countHeadings(page))[0], 'ประเภทและระดับ')
+  const page = await ask(t, 'hr-head', '/reports', (main) => [linkNamed(main, 'ตำแหน่งว่าง แยกตามส่วนราชการและระดับ')])
+  t.regex(await page.locator('.list-counts caption').innerText(), /ประเภทและระดับ/)
   for (const row of await (await openFirstCount(t, page)).allInnerTexts()) t.regex(row, /ว่าง/)
 })
 

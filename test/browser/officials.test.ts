@@ -136,9 +136,9 @@ test.serial('the Excel and CSV exports contain the same officials as the filtere
   const page = await house().as('hr-officer')
   await typeOfficialSearch(page, 'ปาริชา')
   for (const form of ['xlsx', 'csv']) {
-    await page.locator('summary', {hasText: 'ส่งออก'}).click()
+    await page.locator('#page-actions summary').click()
     const coming = page.waitForEvent('download')
-    await page.getByRole('link', {name: new RegExp(form === 'xlsx' ? 'Excel' : 'CSV')}).click()
+    await page.getByRole('link', {name: `${form === 'xlsx' ? 'Excel' : 'CSV'} สำหรับแก้ไข`}).click()
     const download = await coming
     t.regex(download.suggestedFilename(), new RegExp(`^บุคลากร 15 ม\\.ค\\. 2570\\.${form}$`))
     const {rows} = await parseSheet(readFileSync(await download.path()))

@@ -36,6 +36,7 @@ test.serial('the administrator sees accounts and settings, and nothing of offici
   await page.goto('/')
   t.deepEqual(await listMenuPaths(page), [
     '/',
+    '/reports',
     '/personnel/units',
     '/duties/privacy',
     '/settings/holidays',

@@ -17,7 +17,7 @@ test.serial('without JavaScript a user can sign in, search, filter and correct a
   await page.getByRole('searchbox', {name: 'ค้นหาบุคลากร'}).fill('ปาริชา')
   await page.getByRole('button', {name: 'ค้นหา'}).click()
   t.is(await page.locator('tbody tr').count(), 5)
-  await page.getByRole('link', {name: 'ตัวกรอง'}).click()
+  await page.locator('#filters').click()
   await page.locator('select[name=kind]').selectOption('พนักงานราชการ')
   await page.getByRole('button', {name: 'ใช้ตัวกรอง'}).click()
   t.is(await page.locator('tbody tr').count(), 1)

@@ -116,6 +116,7 @@ function listArrangementChips<Row>({
     ...countBy.map((dimension) => ({
       label: t('list.countedBy', {column: dimension.label}),
       href: linkTo({countBy: countBy.filter((other) => other !== dimension)}),
+      isGroup: true,
     })),
     measure && !isTable && {label: formatMeasureLabel(measure, t), href: linkTo({measure: null})},
     columns && !isTable && {label: t('list.chosenColumns'), href: linkTo({columns: null})},

@@ -3,6 +3,7 @@ import {buildPageCell, readCellData} from './cells.ts'
 import {withoutEmpty} from './list.ts'
 import {isQuantity, type ListColumn} from './list-column.ts'
 import type {ListView} from './list-view.ts'
+import {markSecretLines} from './secrets.ts'
 
 /** A link that sorts by a column. `direction` is the value of `aria-sort`, or null if the list is not sorted by it. */
 export function buildSortLink<Row>({arrangement: {sort}, linkTo}: ListView<Row>, column: ListColumn<Row>) {
@@ -27,8 +28,7 @@ export function buildRowsTable<Row>(view: ListView<Row>, rows: readonly Row[]) {
     const href = source.href?.(row) ?? null
     const cells = columns.map(({column, under}, index) => {
       const cell = buildPageCell(column, under, row, request)
-      if (index === 0 && source.isSecretRow?.(row))
-        cell.lines = [{text: request.t('list.secret.mark'), tone: 'attention'}, ...cell.lines]
+      if (index === 0 && source.isSecretRow?.(row)) cell.lines = markSecretLines(cell.lines, request.t)
       return Object.assign(cell, {rowHref: index === 0 ? href : null})
     })
     const actions = withoutEmpty(source.rowActions?.(row)).map((action) =>

@@ -9,6 +9,12 @@ export const hasSecretRows = <Row>({isSecret = false, isSecretRow}: OpenedList<R
 export const markSecretTitle = (title: string, isSecret: boolean, t: Translate): string =>
   isSecret ? t('list.secret.title', {title}) : title
 
+/** Puts the mark at the start of a cell's second line, so that the row keeps its height. */
+export function markSecretLines<Line extends {text: string}>([first, ...others]: readonly Line[], t: Translate) {
+  const text = [t('list.secret.mark'), ...(first ? [first.text] : [])].join(' · ')
+  return [{...first, text, tone: 'attention'}, ...others]
+}
+
 /** Adds a column by which the secret rows can be left out. */
 export function withSecretColumn<Row>(source: OpenedList<Row>, t: Translate): OpenedList<Row> {
   const {isSecretRow, columns} = source

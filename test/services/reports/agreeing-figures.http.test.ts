@@ -79,3 +79,13 @@ test('the list of seats leaves out fact-finding committees', async (t) => {
   )
   t.is((await readAllRows(client, '/committees/seats')).length, before.length - 11)
 })
+
+test('an agency’s row on the province’s page counts the staff of its work groups too', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
+  const {id} = await deps.db.selectFrom('unit').select('id').where('kind', '=', 'province').executeTakeFirstOrThrow()
+  const {parts} = (await hr.getJson(`/personnel/units/${id}`)).json()
+  const office = parts.rows.find(({name}: {name: string}) => name === 'สำนักงานจังหวัดมุกดาหาร')
+  const {total} = (await hr.getJson(`/personnel/officials?unit=${office.href.split('/').at(-1)}`)).json()
+  t.is(office.people, total)
+})

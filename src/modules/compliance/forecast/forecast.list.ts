@@ -79,10 +79,12 @@ export const forecastList = defineList<ForecastBreach>({
       shown: ['record', 'unit', 'breachedOn', 'outcome', 'heading', 'assignee'],
       problems,
       readAll: () => rows,
-      href: (row) =>
-        row.resultId
-          ? compliancePaths.result(row.resultId)
-          : (resultRecordHref(reading, row) ?? compliancePaths.rule(row.ruleId)),
+      href(row) {
+        if (row.resultId) return compliancePaths.result(row.resultId)
+        // The period of a duty without a result has not begun, so it may have no page yet.
+        const record = reading.judged.get(row.subject)?.duty ? null : resultRecordHref(reading, row)
+        return record ?? compliancePaths.rule(row.ruleId)
+      },
       search: {hint: 'forecast.search'},
       filters: () => [{name: 'until', kind: 'date', label: 'forecast.field.until'}],
       notes: isReady ? [t('forecast.covers', {until}), t('forecast.scope')] : [],

@@ -106,7 +106,7 @@ function buildColumns(t: Translate): ListColumn<ListedOrder>[] {
     {name: 'effectiveOn', label: t('order.effectiveOn'), kind: 'day', value: (row) => row.effectiveOn},
     {
       name: 'people',
-      label: t('order.list.people'),
+      label: t('order.people'),
       kind: 'number',
       value: (row) => row.people ?? null,
       sortOnly: true,
@@ -203,6 +203,7 @@ export const orderList = defineList<ListedOrder>({
       isSecretRow: ({secret}) => secret === 1,
       search: {hint: 'order.search', isOwn: true},
       filters: () => loadFilters(request, filter),
+      notes: query.countBy && !query.countBy.includes(',') ? [t('order.list.peopleNote')] : [],
       uncounted: {
         column: 'state',
         label: t('order.list.uncounted'),

@@ -10,7 +10,7 @@ import {
   translatedCodes,
 } from '#services/lists'
 import {daysBetween, fullName} from '#thai'
-import {buildTranslatedOptions, toUntranslatedOptions, withQuery} from '#web'
+import {buildTranslatedOptions, toUntranslatedOptions} from '#web'
 import {agencyColumn, personnelCoverage} from '../list-columns.ts'
 import {civilServant, officialPath, personnelTypes} from '../official/official.ts'
 import {createUnitExportEventBuilder, resolveExportUnitId, type UnitDirectory} from '../unit/unit-directory.ts'
@@ -226,11 +226,6 @@ export const positionList = defineList<PositionWithHolders>({
         add: mayEdit && {label: t('position.verb.new'), href: `${positionsPath}/new`},
         links: [mayEdit && {label: t('positionImport.title'), href: positionImportsPath}],
         tabs: buildPositionTabs('list', {unit: filter.unit, kind: filter.only.kind ?? ''}, t),
-        quickFilters: (total ? ['level', 'agency'] : []).map((countBy) => ({
-          label: t(`position.list.vacantBy.${countBy}`),
-          href: withQuery(positionsPath, {state: 'vacant', countBy}),
-          value: null,
-        })),
         empty: {why: t('position.list.none'), todo: mayEdit ? t('position.list.noneTodo') : null},
       }),
       keepsStoredValues: true,

@@ -1,4 +1,5 @@
 import {type Ability, type Action, can, type Translate} from '#core'
+import {sumCounts} from '#lib'
 import type {OverviewCard} from '#services/briefing'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
@@ -107,11 +108,17 @@ function subunitsOf({unit, units, people}: UnitPageData, t: Translate) {
   const open = units.filter((each) => each.closedOn === null && each.id !== unit.id)
   const own = open.filter(({parentId}) => parentId === unit.id)
   const answering = open.filter(({parentId, reportsToId}) => parentId !== unit.id && reportsToId === unit.id)
+  // A row must agree with the page that it opens, which counts the work groups too.
+  function countWithSubunits(id: string): number | null {
+    const below = open.filter(({parentId}) => parentId === id).map((each) => countWithSubunits(each.id))
+    const known = [people?.get(id) ?? null, ...below].filter((count) => count !== null)
+    return known.length > 0 ? sumCounts(known) : null
+  }
   return [...sortSiblingUnits(own), ...sortSiblingUnits(answering)].map((each) => ({
     href: pathOf(each.id),
     name: each.name,
     kindName: t(`personnel.unit.kinds.${each.kind}`),
-    people: people?.get(each.id) ?? null,
+    people: countWithSubunits(each.id),
     note: noteOf(each, unit, units, t),
   }))
 }

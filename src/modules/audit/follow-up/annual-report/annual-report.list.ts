@@ -23,6 +23,7 @@ export const annualReportList = defineList<AnnualAuditReportTable>({
         value: (row) => row.fiscalYear,
         text: (row) => formatAnnualReportName(row, t),
         sortOnly: true,
+        width: 'wide',
       },
       {
         name: 'state',
