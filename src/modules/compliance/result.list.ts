@@ -62,7 +62,9 @@ async function buildSource({deps, ability, query, today, purpose}: ListRequest, 
   const {db} = deps
   const readable = await buildVisibleCurrentResultsCondition(db, deps, ability)
   const known = purpose === 'api' ? narrowVisibleResults(readable, openToTokensCondition(db, deps)) : readable
-  const visible = filter.excepted ? breachCoveredByExceptionCondition(known, today) : known
+  const applyExcepted = (among: typeof known) =>
+    filter.excepted ? breachCoveredByExceptionCondition(among, today) : among
+  const visible = applyExcepted(known)
   const params = toResultListQuery(filter, deps)
 
   async function countAllPages(): Promise<number | null> {
@@ -96,7 +98,7 @@ async function buildSource({deps, ability, query, today, purpose}: ListRequest, 
 
   // The search for a secret result can read all results, so the usual page goes without it.
   const leavesMukda = purpose === 'export' || Boolean(query.print || query.chart)
-  const secret = leavesMukda && narrowVisibleResults(visible, secretResultCondition(db, deps))
+  const secret = leavesMukda && applyExcepted(narrowVisibleResults(known, secretResultCondition(db, deps)))
 
   return {
     isSecret: secret && (await countResults(db, secret, params, 1)) > 0,

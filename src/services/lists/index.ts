@@ -26,7 +26,6 @@ export {
   type ListColumn,
   notApplicable,
   shareOfRecords,
-  toPlainNumber,
   translatedCodes,
 } from './list-column.ts'
 export {buildListExportEvent, buildUncountedListExportEvent} from './list-export.store.ts'

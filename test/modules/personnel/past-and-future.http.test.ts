@@ -181,7 +181,7 @@ test('an agency’s workbooks of a past date name those who have moved out since
   const {bytes} = await exportList(officialsSheet, {asOf})
   const {read} = await importOfficials(deps, await consoleCaller(deps), bytes)
   t.is(read, 1, 'the note is not read as a row')
-  t.like(await exportList(rosterSheet, {asOf, countBy: 'kind'}), {hasNote: true})
+  t.like(await exportList(rosterSheet, {asOf, countBy: 'kind'}), {hasNote: false}, 'a table counts them')
 })
 
 test('a past staff list shows the staff category of its date, until the change is withdrawn', async (t) => {

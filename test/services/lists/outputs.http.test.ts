@@ -100,6 +100,7 @@ test('what has a secret row is marked as secret, and is not once that row is lef
   }
   for (const href of ['/integrity/complaints', '/integrity/cases', '/compliance/results'])
     t.regex((await download(hr, `${href}/export.xlsx`)).name, /\(ลับ\)/, href)
+  t.regex((await download(hr, '/compliance/results/export.xlsx?excepted=yes')).name, /^ผลการตรวจ/)
   t.notRegex((await download(hr, '/compliance/results/export.xlsx?rule=civil-service/retirement-date')).name, /\(ลับ\)/)
 })
 

@@ -37,7 +37,7 @@ export async function parsePositionListRequest(deps: Deps, query: OfficialListPa
   return {filter, directory, asks: {filter, units, today: deps.clock.today()}}
 }
 
-export async function withPositionHolders(
+async function withPositionHolders(
   {db, clock}: Deps,
   ability: Ability,
   rows: PositionTable[],

@@ -91,7 +91,8 @@ test('a recorded order that a delegate signed comes into force only within the d
 })
 
 test('the list of delegations does not say that none exist when they are merely hidden from the user', async (t) => {
-  const {hr, delegate} = await withDelegate(t)
-  t.like(await readApprovalPage(hr, '/mandates'), {total: 0, empty: {why: 'ไม่มีรายการที่ท่านมีสิทธิ์ดู'}})
+  const {office, delegate} = await withDelegate(t)
+  const auditor = await office.staff('auditor', 'ผู้ตรวจสอบ')
+  t.like(await readApprovalPage(auditor, '/mandates'), {total: 0, empty: {why: 'ไม่มีรายการที่ท่านมีสิทธิ์ดู'}})
   t.is((await readApprovalPage(delegate, '/mandates')).total, 1)
 })

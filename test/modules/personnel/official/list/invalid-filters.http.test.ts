@@ -62,7 +62,7 @@ test('a page that refuses a filter offers no export, which would leave that filt
     )
     const {text} = await hr.get(`${staff}?${name}=31/9/2569`)
     t.notRegex(text, exportLink, name)
-    t.regex(text, /class="empty-why">ระบบไม่แสดงรายการ/, name)
+    t.regex(text, /class="lead"[^>]*>ระบบไม่แสดงรายการ/, name)
   }
 })
 
