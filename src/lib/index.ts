@@ -62,7 +62,7 @@ export {
 } from './refusal.ts'
 export {allocateReleasableBuffer, releaseBuffer} from './release.ts'
 export {derivePurposeKey, findKeys, formatKeys, type Keys, parseKeys, readKeys, saveKeys} from './secrets.ts'
-export {type SuppressibleCount, sumCounts, suppressSmallCounts} from './small-numbers.ts'
+export {type SuppressibleCount, sumCounts, sumKnownCounts, suppressSmallCounts} from './small-numbers.ts'
 export {type AssertSchemaAccepts, createImmutableJsonReader, type Json, readJson} from './stored-json.ts'
 export {moveSystemTime, systemNow, toComputerTime} from './system-time.ts'
 export {storeTemporarily, TemporaryDiskFullError, withTemporaryFile} from './temporary-file.ts'

@@ -25,3 +25,7 @@ export function suppressSmallCounts(
   if ((hiddenSum() < minCount || hidden.size === 1) && cover !== undefined) hidden.add(cover)
   return counts.map((count, at) => (hidden.has(at) ? null : count))
 }
+
+/** Adds up the known counts. Returns null if none is known. */
+export const sumKnownCounts = (counts: readonly (number | null)[]): number | null =>
+  counts.every((count) => count === null) ? null : sumCounts(counts.map((count) => count ?? 0))

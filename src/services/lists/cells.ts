@@ -71,7 +71,7 @@ export function buildSheetCell<Row>(column: ListColumn<Row>, row: Row, t: Transl
   return (!column.kind && (value === notApplicable ? column.notApplicableLabel : column.unrecordedLabel)) || null
 }
 
-/** A program gets the stored value beside its text, unless that value is only a key to sort by. */
+/** Builds a cell of the API. Its `value` is the stored one, or the text where the stored value is only a sort key. */
 export function buildDataCell<Row>(column: ListColumn<Row>, row: Row, {t, lang}: Words) {
   const {name, label} = column
   const stored = column.value(row)

@@ -136,7 +136,7 @@ function formatOwnDates<Row>({query, request: {today, lang}}: ListView<Row>, fil
   return {...query, ...Object.fromEntries(dates)}
 }
 
-/** Lets a date that stands for a period go on moving with the calendar, unless the reader types another. */
+/** Lists hidden fields that keep a relative date, such as the end of last fiscal year, while its date field is unchanged. */
 const listPeriodFields = <Row>({query, request: {today, lang}}: ListView<Row>, filters: readonly ListFilter[]) =>
   filters.flatMap(({name, kind}) => {
     const date = kind === 'date' && resolvePeriodEnd(query[name], today, lang)

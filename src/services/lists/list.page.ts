@@ -128,7 +128,7 @@ function listArrangementChips<Row>({
   ])
 }
 
-/** Links to the same question about other periods. */
+/** Lists links to this view with its period replaced by another usual period. */
 function listPeriodLinks<Row>({arrangement: {ranges}, linkTo, request: {t, today}}: ListView<Row>) {
   const range = ranges.find(({period}) => period)
   return (range?.period ? listNeighbouringPeriods(range.period) : []).map((period) => ({

@@ -1,6 +1,6 @@
 // The list of delegation and acting orders, the latest first.
 
-import {type Ability, approverOffices, canSome, mandateKinds} from '#core'
+import {type Ability, approverOffices, canSome, mandateKinds, recordKinds} from '#core'
 import {pluckIds} from '#lib'
 import {parseMandateDocumentTypes} from '#services/accounts'
 import {
@@ -25,8 +25,6 @@ import {mandateEndDate, mandatePath, mandateState, mandatesPath} from './mandate
 /** `href` leads to the mandate or to its personnel order. It is null if the reader may open neither. */
 type Row = MandateRow & {href: string | null}
 
-const findOrderKind = ({modules}: ListRequest['deps']) => modules.map(({records}) => records?.Order).find(Boolean)
-
 /**
  * Reads the mandates that the reader may open. Readers of personnel orders also get the mandates of those orders, and
  * the ones recorded from paper, which the page of their unit announces.
@@ -34,7 +32,7 @@ const findOrderKind = ({modules}: ListRequest['deps']) => modules.map(({records}
 async function readRows({deps, ability, actor}: ListRequest): Promise<Row[]> {
   const {db} = deps
   const own = (await visibleMandates(db, ability)).map((row) => ({...row, href: mandatePath(row.id)}))
-  const orders = findOrderKind(deps)
+  const orders = recordKinds(deps).get('Order')
   const readableOrders = orders?.readable(db, ability)
   if (!readableOrders) return own
   const ownById = new Map(own.map((row) => [row.id, row]))
@@ -146,7 +144,7 @@ export const mandateList = defineList<Row>({
       shown: ['name', 'position', 'kind', 'office', 'unit', 'order', 'fromDay', 'toDay', 'state'],
       async readAll() {
         const rows = await readRows(request)
-        const orders = findOrderKind(deps)
+        const orders = recordKinds(deps).get('Order')
         for (const id of new Set(rows.flatMap(({orderId}) => orderId ?? [])))
           if (await orders?.isSecret?.(deps, id)) secretIds.add(id)
         return rows

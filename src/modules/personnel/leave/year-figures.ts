@@ -1,6 +1,6 @@
 // Calculates an official's leave of a fiscal year from both of its sources: the approved forms, and the agency's totals.
 
-import {sumCounts} from '#lib'
+import {sumCounts, sumKnownCounts} from '#lib'
 import {
   calculateLeaveBalance,
   calculateVacationEntitlement,
@@ -28,9 +28,6 @@ import {
 } from './person.ts'
 
 export const leaveYearColumns = ['sick', 'personal', 'vacation', 'other', 'carried', 'left', 'withoutForms'] as const
-
-const sumKnown = (values: (number | null)[]): number | null =>
-  values.every((value) => value === null) ? null : sumCounts(values.map((value) => value ?? 0))
 
 /**
  * Calculates the leave taken on the days `within` a year. A figure is null if neither a form, a total nor a
@@ -70,7 +67,7 @@ export function calculateLeaveYearFigures(
         : null,
     withoutForms: isReported('leaveHalves') ? countLeaveDaysOnlyInAgencyTotal(person, year, calendar, within) : null,
   }
-  const total = sumKnown(Object.values(days)) ?? 0
+  const total = sumKnownCounts(Object.values(days)) ?? 0
   const hasSource =
     isReported('leaveHalves') ||
     isReported('vacationHalves') ||
@@ -81,8 +78,8 @@ export function calculateLeaveYearFigures(
   return {
     ...days,
     total: total > 0 || hasSource ? total : null,
-    lateTimes: sumKnown(attendance.map(({lateTimes}) => lateTimes)),
-    unexcusedDays: sumKnown(attendance.map(({unexcusedDays}) => unexcusedDays)),
+    lateTimes: sumKnownCounts(attendance.map(({lateTimes}) => lateTimes)),
+    unexcusedDays: sumKnownCounts(attendance.map(({unexcusedDays}) => unexcusedDays)),
   }
 }
 

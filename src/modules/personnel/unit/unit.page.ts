@@ -1,5 +1,5 @@
 import {type Ability, type Action, can, type Translate} from '#core'
-import {sumCounts} from '#lib'
+import {sumKnownCounts} from '#lib'
 import type {OverviewCard} from '#services/briefing'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
@@ -111,8 +111,7 @@ function subunitsOf({unit, units, people}: UnitPageData, t: Translate) {
   // A row must agree with the page that it opens, which counts the work groups too.
   function countWithSubunits(id: string): number | null {
     const below = open.filter(({parentId}) => parentId === id).map((each) => countWithSubunits(each.id))
-    const known = [people?.get(id) ?? null, ...below].filter((count) => count !== null)
-    return known.length > 0 ? sumCounts(known) : null
+    return sumKnownCounts([people?.get(id) ?? null, ...below])
   }
   return [...sortSiblingUnits(own), ...sortSiblingUnits(answering)].map((each) => ({
     href: pathOf(each.id),

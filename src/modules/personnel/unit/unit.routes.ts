@@ -1,5 +1,5 @@
 import {canSome, type Deps, type Translate} from '#core'
-import {invalid, notFound, orNotFound, sumCounts} from '#lib'
+import {invalid, notFound, orNotFound, sumKnownCounts} from '#lib'
 import {loadTimeline} from '#services/history'
 import {buildListRequest} from '#services/lists'
 import {buildNormalisedSearchText, type Day, readThaiDate} from '#thai'
@@ -140,7 +140,7 @@ function treeOf({units, people, asked: params}: UnitsPageData, t: Translate): Un
       parentId: unit.parentId,
       reportsToId: unit.reportsToId,
       people: own,
-      peopleInAll: sought === '' ? sumWithSubunits(own, below) : own,
+      peopleInAll: sought === '' ? sumKnownCounts([own, ...below.map(({peopleInAll}) => peopleInAll)]) : own,
       elsewhere: elsewhere === null ? null : t(`personnel.unit.elsewhere.${params.tree}`, {unit: elsewhere}),
       belowLabel: t('personnel.unit.below', {count: below.length}),
       isOpen: depth === 0 || sought !== '',
@@ -148,11 +148,6 @@ function treeOf({units, people, asked: params}: UnitsPageData, t: Translate): Un
     }
   }
   return sortSiblingUnits(children.get(null) ?? []).flatMap((root) => nodeOf(root, 0) ?? [])
-}
-
-function sumWithSubunits(own: number | null, below: readonly UnitNode[]): number | null {
-  const known = [own, ...below.map(({peopleInAll}) => peopleInAll)].filter((count) => count !== null)
-  return known.length === 0 ? null : sumCounts(known)
 }
 
 const flatten = (nodes: readonly UnitNode[]): UnitNode[] => nodes.flatMap((node) => [node, ...flatten(node.children)])
