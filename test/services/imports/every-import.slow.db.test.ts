@@ -22,8 +22,10 @@ import {annexHeadings} from '#modules/personnel/order/annex/annex.ts'
 import {buildPersonnelImportFormat} from '#modules/personnel/workbook/officials-form.ts'
 import {findUploadedTable} from '#services/imports'
 import {runJobs} from '#services/jobs'
-import {type Client, testDeps} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
 import {readCleanTable} from '../../support/formats/table-forms.ts'
 import {setUpEngagementWithLedger} from '../../support/modules/audit/analysis.ts'
 import {setUpAuditUnitWithDraftPlan} from '../../support/modules/audit/audit-paper.ts'
@@ -37,7 +39,7 @@ import {setUpOfficeForLeaveTests} from '../../support/modules/personnel/leave.ts
 import {fakeNationalId} from '../../support/modules/personnel/personnel-file.ts'
 import {setUpSalaryRoundOffice} from '../../support/modules/salary/salary.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
-import {callerForTestAccount} from '../../support/people.ts'
+import {callerForTestAccount, signedInClient} from '../../support/people.ts'
 import {importTestExpectations} from '../../support/services/import-facts.ts'
 import {
   earlierFindingCsvLines,
@@ -428,7 +430,7 @@ once(
     await client.post((await client.getJson(location ?? '')).json().apply.action)
     await runJobs(deps)
     for (const lang of ['th', 'en']) {
-      const file = await fetch(`${client.url}/personnel/positions/export.xlsx?lang=${lang}`, {
+      const file = await fetch(`${client.url}/personnel/positions/export.xlsx?state=vacant&lang=${lang}`, {
         headers: {cookie: client.cookie ?? ''},
       })
       const sent = await client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes: await file.bytes()})
@@ -483,4 +485,18 @@ once('an import that is rejected as a whole states its errors in English on an E
     lines.with(1, lines[1]!.replace('31/3/2570', '31/13/2570')),
   )
   t.regex(text, /Row 2, Due date \(“กำหนดแล้วเสร็จ”\): [^<ก-๙]{10}/)
+})
+
+once('the notes under an exported list of findings are not read as findings', async (t) => {
+  const {deps, client, path, lines, fields} = await samples['earlier-findings']!(t)
+  await uploadCsvLines(client, path, lines, fields)
+  const intake = await loadLastImportHandler(deps, 'earlier-findings')
+  if (!('form' in intake)) return t.fail('the import has no form')
+  const example = await createSeededTestDeps(t, exampleProvince)
+  const chief = await signedInClient(example, await serve(t, example), 'chief-auditor')
+  const file = await fetch(`${chief.url}/audit/findings/export.xlsx`, {headers: {cookie: chief.cookie ?? ''}})
+  const {rows} = await parseSheet(await file.bytes())
+  t.regex(String(rows.at(-1)?.cells[0]), /^\* /)
+  const table = readTable([{name: '', from1904: false, rows}], intake.form, {today: deps.clock.today()})
+  t.is(table.rows.length, (await chief.getJson('/audit/findings')).json().total)
 })
