@@ -117,5 +117,5 @@ export {type Crumb, type Page, redirectAfterChange, show, translatorFor, wantsJs
 export {getPageViewerContext, type PageViewerContext, type PageViewerContextWithActor} from './rendering/reader.ts'
 export {createRenderer, markModelReusable, trustedHtml} from './rendering/render.ts'
 export {listTours, setTourStep, type Tour, tourStepPath} from './rendering/tour.ts'
-export {callout, type Fact, fact, optionalFact, pageHead} from './rendering/view-model.ts'
+export {callout, type Fact, fact, factOrDash, optionalFact, pageHead} from './rendering/view-model.ts'
 export {buildStageProgress} from './stages.ts'

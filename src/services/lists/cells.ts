@@ -20,10 +20,11 @@ function formatCellData<Row>(column: ListColumn<Row>, data: string | number, lan
   return column.kind === 'day' && !column.text ? formatDay(data, lang, 'short') : data
 }
 
-function describeAbsentValue<Row>(column: ListColumn<Row>, row: Row, t: Translate): string {
+/** Returns the words for a cell without a value, or null if the cell is only a dash. */
+function describeAbsentValue<Row>(column: ListColumn<Row>, row: Row, t: Translate): string | null {
   const value = column.value(row)
   if (value === hiddenValue) return t('list.hiddenValue')
-  return value === notApplicable ? (column.notApplicableLabel ?? '–') : (column.unrecordedLabel ?? t('layout.none'))
+  return (value === notApplicable ? column.notApplicableLabel : column.unrecordedLabel) ?? null
 }
 
 type Line = {text: string; tone: string | null; isSecondLine?: true}
@@ -51,9 +52,11 @@ function listSecondLines<Row>(columns: readonly ListColumn<Row>[], row: Row, lan
 export function buildPageCell<Row>(column: ListColumn<Row>, under: readonly ListColumn<Row>[], row: Row, words: Words) {
   const data = readCellData(column, row)
   const remarks = listRemarks(column, row)
+  const text = data === null ? describeAbsentValue(column, row, words.t) : formatCellData(column, data, words.lang)
   return {
     name: column.name,
-    text: data === null ? describeAbsentValue(column, row, words.t) : formatCellData(column, data, words.lang),
+    text: text ?? '–',
+    isBlank: text === null,
     isAbsent: data === null,
     tone: (data !== null && column.tone?.(row)) || null,
     href: (data !== null && column.href?.(row)) || null,
@@ -78,8 +81,7 @@ export function buildDataCell<Row>(column: ListColumn<Row>, row: Row, {t, lang}:
   const data = readCellData(column, row)
   if (data === null || typeof stored === 'symbol') {
     const isRestricted = stored === hiddenValue
-    const absent = stored === notApplicable ? column.notApplicableLabel : column.unrecordedLabel
-    return {name, label, text: isRestricted ? t('list.hiddenValue') : (absent ?? ''), value: null, isRestricted}
+    return {name, label, text: describeAbsentValue(column, row, t) ?? '', value: null, isRestricted}
   }
   const text = formatCellData(column, data, lang)
   const value = typeof stored === 'number' ? toPlainNumber(column, stored) : column.text ? text : stored

@@ -38,7 +38,7 @@ export type ListColumn<Row> = {
   valueLabel?(value: string): string
   /** Returns the label of a value's group, where the value's own label would be misread above a figure. */
   groupLabel?(value: string): string | null
-  /** The label of a value that is not recorded, if the list has words of its own for it. */
+  /** What a missing value means, such as 'Never signed in'. Omit it for a plain gap, which is shown as a dash. */
   unrecordedLabel?: string
   /** The label of `notApplicable`, if it needs more than a dash. */
   notApplicableLabel?: string
@@ -138,7 +138,7 @@ export function formatRowGroupLabel<Row>(column: ListColumn<Row>, key: string, t
   const {kind, valueLabel, unrecordedLabel, notApplicableLabel} = column
   if (key === hiddenKey) return t('list.hiddenValue')
   if (key === notApplicableKey) return notApplicableLabel ?? t('list.notApplicable')
-  if (key === unrecordedKey) return unrecordedLabel ?? t('layout.none')
+  if (key === unrecordedKey) return unrecordedLabel ?? t('list.unrecorded')
   if (kind === 'day') return t('list.ofYear', {year: key})
   return valueLabel?.(key) ?? key
 }

@@ -18,10 +18,13 @@ export function fact<Value extends string | number | null>(label: string, value:
   return {label, value, href, note}
 }
 
-/**
- * Returns a list with one labelled value, or an empty list if the value is null, for spreading into a list of facts.
- * `fact` would show "none" instead.
- */
+/** Returns a fact that is shown as a dash while it has no value, where `fact` would be left out. */
+export const factOrDash = (label: string, value: string | null, extras?: FactExtras) => ({
+  ...fact(label, value, extras),
+  showsDash: true,
+})
+
+/** Returns a list with one labelled value, or an empty list if the value is null, for spreading into a list of facts. */
 export const optionalFact = (label: string, value: string | null, extras?: FactExtras): Fact[] =>
   value === null ? [] : [fact(label, value, extras)]
 

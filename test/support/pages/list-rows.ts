@@ -21,6 +21,7 @@ export type ListCell = {
   name: string
   text: string
   isAbsent: boolean
+  isBlank: boolean
   tone: string | null
   href: string | null
   lines: {text: string; tone: string | null}[]

@@ -1,6 +1,7 @@
 import test from 'ava'
 import Handlebars from 'handlebars'
 import type {Lang} from '#thai'
+import {fact, factOrDash} from '#web'
 import {addTermTranslationToTemplate} from '#web/rendering/english-view.ts'
 import {createPageBlockHelpers} from '#web/rendering/parts.ts'
 import {joinTemplateLines, readViews, viewsFolder} from '#web/rendering/read-views.ts'
@@ -145,4 +146,22 @@ test('an English page translates a stored Thai term that is used as a template c
     t.notRegex(render(template, model, 'en'), /จดหมาย/, template)
     t.regex(render(template, model), /จดหมาย/, template)
   }
+})
+
+test('a fact without a value is left out, unless it shows a dash, whose words only a screen reader gets', (t) => {
+  const facts = [fact('omitted', null), factOrDash('dashed', null)]
+  const html = render('{{> partials/facts facts=facts}}', {facts}, 'en')
+  t.notRegex(html, /omitted/)
+  t.regex(html, /dashed.*aria-hidden="true">–<\/span><span class="visually-hidden">No data</)
+})
+
+test('only a table of changes spells out that a cell has no value', (t) => {
+  const spelledOut = [...views].filter(([, source]) =>
+    /(else\}\}|"quiet">)\{\{t "layout.none"\}\}(?!<\/p>)/.test(source),
+  )
+  t.deepEqual(spelledOut.map(([name]) => name).sort(), [
+    'performance/agreement/_differences',
+    'personnel/official/_difference',
+    'personnel/order/show',
+  ])
 })

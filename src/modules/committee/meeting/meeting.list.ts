@@ -58,7 +58,6 @@ const buildColumns = (t: Translate): ListColumn<Row>[] => [
     name: 'place',
     label: t('meeting.field.place'),
     value: (row) => row.place ?? (row.electronic === 1 ? t('meeting.online') : null),
-    unrecordedLabel: t('pastMeeting.unrecorded'),
   },
   {
     name: 'state',
@@ -72,7 +71,6 @@ const buildColumns = (t: Translate): ListColumn<Row>[] => [
     label: t('meeting.minutesColumn.title'),
     value: (row) => (row.state === 'ended' ? row.minutesStage : notApplicable),
     ...translatedCodes(minutesStages, 'meeting.minutesColumn', t),
-    unrecordedLabel: t('pastMeeting.unrecorded'),
     groupings: [
       {
         name: 'confirmation',

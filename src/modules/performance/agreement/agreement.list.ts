@@ -90,7 +90,6 @@ const buildColumns = (directory: UnitDirectory, {lang, t}: ListRequest): ListCol
     ...pointsColumn<ListedAgreement>('score', t('agreement.field.latestScore'), (row) =>
       toPoints(row.scored?.score ?? null),
     ),
-    unrecordedLabel: '–',
     remarks: ({scored}) =>
       scored && scored.score !== null
         ? [

@@ -2,7 +2,7 @@
 
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
-import {fact, type PageViewerContextWithActor, pageHead, withQuery} from '#web'
+import {factOrDash, type PageViewerContextWithActor, pageHead, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {calculateVacationEntitlement, calculateYearEndVacationLeft, listLeaveBalances} from './balance.ts'
 import {formatLeavePeriods} from './count.page.ts'
@@ -154,10 +154,9 @@ export async function officialLeavePage(
     notice: items.length > 0 ? {tone: 'attention', title: null, text: null, items} : null,
     halfYears: listFiscalHalfYears(year).map((half) => {
       const figures = calculatePersonHalfYearLeave(person, half, law.calendar)
-      const facts = halfYearLeaveColumns.map((name) => {
-        const value = formatLeaveFigure(figures, name, t) ?? t('leave.unrecorded')
-        return fact(t(`leaveTotal.column.${name}`), value)
-      })
+      const facts = halfYearLeaveColumns.map((name) =>
+        factOrDash(t(`leaveTotal.column.${name}`), formatLeaveFigure(figures, name, t)),
+      )
       return {title: t('leaveTotal.forIncrease', half), figures, facts}
     }),
   }

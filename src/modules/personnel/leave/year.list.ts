@@ -82,7 +82,6 @@ function buildColumns(directory: UnitDirectory, t: Translate): ListColumn<Row>[]
     kind: 'number',
     value: ({figures}) => figures?.[name] ?? null,
     sortOnly: true,
-    unrecordedLabel: t('leave.unrecorded'),
   })
   const gapLabels = new Map<string, string>()
   const labelOf = ({part, from, to}: LeaveGap) =>

@@ -33,7 +33,6 @@ export const secondmentList = defineList<Secondment>({
     })
     const unit = (name: string, label: string, unitOf: (row: Secondment) => string | null) =>
       unitColumn<Secondment>(directory, t, {name, label, unitOf})
-    const unrecordedLabel = t('roster.unrecorded')
     const columns: ListColumn<Secondment>[] = [
       movedNameColumn(t),
       fromFile({
@@ -52,7 +51,7 @@ export const secondmentList = defineList<Secondment>({
       fromFile({name: 'until', label: t('mandate.toDay'), kind: 'day', value: (row) => row.until}),
     ]
     return {
-      columns: columns.map((column) => ({...column, unrecordedLabel, isSelfExplanatory: false})),
+      columns: columns.map((column) => ({...column, isSelfExplanatory: false})),
       readAll: async () =>
         (await loadMovements(deps.db, today)).secondments.filter(
           ({unitId, homeUnitId}) => readable.has(unitId) || readable.has(homeUnitId ?? ''),

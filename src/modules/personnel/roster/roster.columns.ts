@@ -24,7 +24,7 @@ export const describeAbsence = ({entersOn, status}: Pick<StaffRow, 'entersOn' | 
   entersOn ? t('personnel.official.list.entersOn', {day: entersOn}) : status === atWorkStatus ? '' : (status ?? '')
 
 function buildPositionColumns(directory: UnitDirectory, t: Translate): Column[] {
-  const named = (name: string) => ({name, label: t(`roster.field.${name}`), unrecordedLabel: t('roster.unrecorded')})
+  const named = (name: string) => ({name, label: t(`roster.field.${name}`)})
   const orNoLevel = (value: string | null, row: StaffRow) =>
     value ?? (row.personnelType === civilServant ? null : noLevel)
   const valueLabel = (value: string) => (value === noLevel ? t('roster.noLevel') : value)
@@ -58,7 +58,7 @@ function buildPositionColumns(directory: UnitDirectory, t: Translate): Column[] 
     {
       ...named('unit'),
       value: (row) => row.unitId,
-      valueLabel: (id) => directory.get(id)?.label ?? t('roster.unrecorded'),
+      valueLabel: (id) => directory.get(id)?.label ?? t('list.unrecorded'),
       groupLabel: ownUnitLabel(directory, t),
       isSelfExplanatory: true,
     },
@@ -127,7 +127,6 @@ function buildFileColumns(names: readonly FileColumnName[], isExport: boolean, t
     name,
     label: t(`roster.field.${name}`),
     value: ({values}) => values?.[name] ?? null,
-    unrecordedLabel: t('roster.unrecorded'),
     ...options[name],
   }))
 }

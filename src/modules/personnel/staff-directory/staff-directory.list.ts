@@ -65,7 +65,6 @@ export const staffDirectoryList = defineList<Row>({
           name: 'phone',
           label: t('staffDirectory.field.phone'),
           value: (row) => row.phone,
-          unrecordedLabel: t('roster.unrecorded'),
           width: 'nowrap',
         },
       ],

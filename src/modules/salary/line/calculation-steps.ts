@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
-import {fact} from '#web'
+import {factOrDash} from '#web'
 import {formatHundredthsAsDecimal, type SalaryIncrease} from '../increase.ts'
 import {isEmployeeRound} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
@@ -30,7 +30,7 @@ export function describeIncreaseCalculation(
   const {percent, calculated, raised, specialPay} = increase
   const {score} = mergeSalaryEligibilityData(line, round)
   const step = (name: string, value: string | null, note: string | null = null) =>
-    fact(t(`salaryLine.column.${name}`), value ?? t('salaryLine.notRecorded'), {note})
+    factOrDash(t(`salaryLine.column.${name}`), value, {note})
   const baht = (satang: number | null) => (satang === null ? null : t('salaryLine.baht', {amount: formatBaht(satang)}))
   const isCapped = salary !== null && salary + raised === ceiling
   const arithmetic = [

@@ -65,7 +65,7 @@ function letterBody(unitId: string, {opening, orderedOn, effectiveOn, steps, not
     kind: 'table',
     head: [documentCell('รายการ'), numericCell('ผล'), documentCell('ที่มา')],
     rows: steps
-      .filter(({value}) => value !== t('salaryLine.notRecorded'))
+      .filter(({value}) => value !== null)
       .map(({label, value, note}) => [documentCell(label), numericCell(String(value ?? '')), documentCell(note ?? '')]),
   }
   return buildBodyFromStandardWording({

@@ -13,7 +13,7 @@ import {loadTimeline} from '#services/history'
 import {fullName} from '#thai'
 import {
   type Ctx,
-  fact,
+  factOrDash,
   field,
   formGroup,
   getPageViewerContext,
@@ -83,7 +83,7 @@ function describeConditions(line: LoadedLine, t: Translate) {
     const value = now[name]
     const text = typeof value === 'boolean' ? t(`salaryLine.has.${value ? 'yes' : 'no'}`) : value?.toString()
     const source = (answers[name] ?? null) === null ? 'declared' : 'answered'
-    return fact(t(`salaryLine.field.${name}`), text ?? t('salaryLine.notRecorded'), {
+    return factOrDash(t(`salaryLine.field.${name}`), text ?? null, {
       note: value !== null && recorded[name] === null ? t(`salaryLine.source.${source}`) : null,
     })
   })

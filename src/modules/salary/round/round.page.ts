@@ -2,7 +2,7 @@ import {can, type Translate} from '#core'
 import {isLegalBasisUnconfirmed} from '#core/rules'
 import {formatOrderNumber, leaveTotalsPath, orderPath, orderStatusBadge} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {buildStageProgress, fact, type PageViewerContext, pageHead, withQuery} from '#web'
+import {buildStageProgress, factOrDash, type PageViewerContext, pageHead, withQuery} from '#web'
 import {parseEligibilityReasons} from '../line/line.ts'
 import {isOrderAbandoned, isSalaryOrderIssued} from '../order/order.ts'
 import {budgetTiles} from '../pool/pool.page.ts'
@@ -147,7 +147,7 @@ function buildFactList(
   const {from, to, frozenOn} = salaryRoundDates(round)
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
   const roundFact = (name: string, value: string | null, href: string | null = null, note: string | null = null) =>
-    fact(t(`salaryRound.${name}`), value ?? t('salaryRound.notYet'), {href, note})
+    factOrDash(t(`salaryRound.${name}`), value, {href, note})
   const limits = t(
     round.limitsWrittenOn !== null && round.limitsWrittenOn < from ? 'salaryRound.limits' : 'salaryRound.noLimits',
     {

@@ -88,7 +88,7 @@ test('years of service exclude breaks, and a list as of a past date shows that d
   t.deepEqual(await listed(hr, 'columns=service,salary'), [['นายกมล ใจดี', '12', '31,000']])
   t.deepEqual(await listed(hr, 'columns=service,salary&asOf=1/11/2569'), [['นายกมล ใจดี', '12', '30,000']])
   t.deepEqual(await listed(hr, 'asOf=1/1/2567'), [])
-  t.deepEqual(await listed(hr, 'columns=service,level&asOf=1/1/2560'), [['นายกมล ใจดี', '4', 'ยังไม่ได้บันทึก']])
+  t.deepEqual(await listed(hr, 'columns=service,level&asOf=1/1/2560'), [['นายกมล ใจดี', '4', '–']])
   t.is((await listed(hr, 'columns=age&asOf=30/9/2591')).length, 1)
   t.is((await listed(hr, 'columns=age&asOf=1/10/2591')).length, 0, 'he has retired by then')
 })

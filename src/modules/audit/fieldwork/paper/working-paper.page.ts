@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {callout, confirmButton, fact, type PageViewerContext, pageHead} from '#web'
+import {callout, confirmButton, factOrDash, type PageViewerContext, pageHead} from '#web'
 import {formatEngagementAgencies} from '../engagement/engagement.store.ts'
 import {findAvailableReviewMethod, isReviewer} from '../programme/review-method.ts'
 import {withAgencyResultsText} from './agency-results.ts'
@@ -122,7 +122,7 @@ function buildBlockerNotice({paper, unsigned}: WorkingPaperDetails, {missing, op
 
 function buildFactRows({paper, procedure}: WorkingPaperDetails, t: Translate) {
   const paperFact = (label: string, value: string | null, href: string | null = null) =>
-    fact(t(label), value ?? t('layout.none'), {href})
+    factOrDash(t(label), value, {href})
   return [
     paperFact('paper.reference', paper.reference),
     paperFact(

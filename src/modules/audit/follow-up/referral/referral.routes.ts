@@ -5,7 +5,7 @@ import {
   type Ctx,
   correctionForm,
   createChildEntryLoader,
-  fact,
+  factOrDash,
   field,
   formGroup,
   getPageViewerContext,
@@ -88,7 +88,7 @@ async function referralsPage(ctx: Ctx, deps: Deps) {
   const link = (end: string) =>
     can(ability, 'lead', 'Engagement', engagement) ? `${referralsPath(engagement.id)}/${end}` : null
   const dayFact = (name: string, day: Day | null, note: string | null) =>
-    fact(t(`auditReferral.day.${name}`), day ? formatDay(day, lang, 'short') : t('auditReferral.notYet'), {note})
+    factOrDash(t(`auditReferral.day.${name}`), day && formatDay(day, lang, 'short'), {note})
   return {
     ...pageHead(t('auditReferral.many'), ...programmeEngagementCrumbs(engagement, t)),
     add: link('new'),
