@@ -1,4 +1,4 @@
-// The task counts in the navigation, and the next task suggested after a form is saved. The counts are cached, because
+// The task counts in the navigation, and the next step of a record that was just saved. The counts are cached, because
 // calculating them costs as much as the Today page.
 
 import type {Ability, Deps} from '#core'
@@ -6,7 +6,6 @@ import {buildTaskQueue, collectAvailableTasks, type QueuedTask, type Task} from 
 import {
   type Ctx,
   findNavEntry,
-  hasFlash,
   listNavEntries,
   type Middleware,
   type NavCounts,
@@ -26,12 +25,6 @@ const maxCachedAccounts = 5000
 
 type CachedCounts = {
   counts: NavCounts
-  /** The number of queued items of each task type, by label key. */
-  totals: ReadonlyMap<string, number>
-  /** The paths that the queued tasks link to. */
-  forms: ReadonlySet<string>
-  /** The path of the form that the user last submitted after the counts were cached. */
-  sentTo?: string
   ability: WeakRef<Ability>
   until: number
 }
@@ -40,37 +33,14 @@ const byAccount = new Map<string, CachedCounts>()
 
 const pathOf = (href: string) => href.replace(/[?#].*/, '')
 
-const addressOf = ({href, form = href}: Task) => form
-
 /** Finds the navigation menu entry whose task counter includes a task with this URL. */
 export const findTaskNavEntry = (href: string, entries: readonly NavEntry[]): NavEntry | null =>
   findNavEntry(pathOf(href), entries)
 
-function totalsByKind(queue: readonly QueuedTask[]): Map<string, number> {
-  const totals = new Map<string, number>()
-  for (const {label, count = 1} of queue) totals.set(label.key, (totals.get(label.key) ?? 0) + count)
-  return totals
-}
-
-/**
- * Chooses the task to suggest: the next step of the current record, another task of the type just finished, or else the
- * first in the queue. Suggests nothing after a change unrelated to the queue, such as adding the third of ten agenda
- * items.
- */
-function findNextTask(path: string, queue: readonly QueuedTask[], before?: CachedCounts): QueuedTask | undefined {
-  const nextStep = queue.find(({isNextStep, href}) => isNextStep && href === path)
-  if (nextStep) return nextStep
-  const totals = totalsByKind(queue)
-  const finished = [...(before?.totals ?? [])].filter(([key, total]) => (totals.get(key) ?? 0) < total)
-  if (before && finished.length === 0 && !before.forms.has(before.sentTo ?? '')) return undefined
-  const visited = [path, before?.sentTo]
-  const others = queue.filter((task) => task.section !== 'later' && !visited.includes(pathOf(addressOf(task))))
-  return others.find(({label}) => finished.some(([key]) => key === label.key)) ?? others[0]
-}
-
-function offerNextTask(ctx: Pick<Ctx, 'state' | 'path'>, queue: readonly QueuedTask[], before?: CachedCounts): void {
-  const next = findNextTask(ctx.path, queue, before)
-  if (next) ctx.state.nextTask = {label: next.verb ?? next.label, about: next.about ?? null, href: addressOf(next)}
+/** Offers the next step of the record whose page is being opened. Other work stays on Today. */
+function offerNextStep(ctx: Pick<Ctx, 'state' | 'path'>, queue: readonly QueuedTask[]): void {
+  const next = queue.find(({isNextStep, href}) => isNextStep && href === ctx.path)
+  if (next) ctx.state.nextStep = {label: next.verb ?? next.label, href: next.form ?? next.href}
 }
 
 /** Calculates and caches the user's navigation counts. */
@@ -92,8 +62,7 @@ export function cacheNavCounts(
   }
   if (byAccount.size >= maxCachedAccounts) byAccount.clear()
   const until = performance.now() + freshForMs
-  const forms = new Set(queue.map((task) => pathOf(addressOf(task))))
-  byAccount.set(account.id, {counts, totals: totalsByKind(queue), forms, ability: new WeakRef(caller.ability), until})
+  byAccount.set(account.id, {counts, ability: new WeakRef(caller.ability), until})
   state.navCounts = counts
 }
 
@@ -112,8 +81,7 @@ export const navCountsMiddleware = (deps: Deps): Middleware =>
     if (ctx.method !== 'GET') {
       // Invalidate the counts after the request, or a page opened in the meantime would refresh them before the change
       // is saved.
-      const sentTo = ctx.path
-      return next().finally(() => Object.assign(byAccount.get(account.id) ?? {}, {until: 0, sentTo}))
+      return next().finally(() => Object.assign(byAccount.get(account.id) ?? {}, {until: 0}))
     }
     // `wasRedirectedAfterChange` also detects a change saved by another process in a cluster.
     const isStale = !isSameReader || performance.now() > cached.until || wasRedirectedAfterChange(ctx)
@@ -121,9 +89,7 @@ export const navCountsMiddleware = (deps: Deps): Middleware =>
       const {tasks} = await collectAvailableTasks(deps, caller)
       const queue = buildTaskQueue(tasks, deps.clock.today())
       cacheNavCounts(ctx, deps, {tasks, queue})
-      // Suggest a next task only after the user has saved a form. `wasRedirectedAfterChange` is also true just after sign-in, so a
-      // flash message or a recorded form path (`sentTo`) is required.
-      if (hasFlash(ctx) || (wasRedirectedAfterChange(ctx) && cached?.sentTo)) offerNextTask(ctx, queue, cached)
+      if (wasRedirectedAfterChange(ctx)) offerNextStep(ctx, queue)
     }
     return next()
   }

@@ -105,7 +105,7 @@ export {loadRecordPanels, type Panel, type PanelLoader} from './panels.ts'
 export {listPortals, loadPortalRoutes, type Portal, portalsMiddleware} from './portals.ts'
 export {assetsMiddleware, pdfjsUrl} from './rendering/assets.ts'
 export {errorMiddleware} from './rendering/failures.ts'
-export {hasFlash, wasRedirectedAfterChange} from './rendering/flash.ts'
+export {wasRedirectedAfterChange} from './rendering/flash.ts'
 export {layoutModel} from './rendering/layout.ts'
 export {
   findNavEntry,

@@ -198,29 +198,22 @@ test('a count in the menu links to exactly the tasks that it counts, and an empt
   t.true(railOf((await client.get('/a/empty')).text).includes('/a/empty'))
 })
 
-test('finishing a task offers the next task of the same type, and an unrelated change offers none', async (t) => {
-  const waiting = ['/a/first', '/a/second']
-  let finishes = false
+test('after a save, a page offers the next step of its own record and no other work', async (t) => {
   const tasks = taskSourceForAllUsers(async () => [
     {label: {key: 'home.today'}, href: '/urgent', dueOn: '2027-01-01'},
-    ...waiting.map((href) => task(href, null)),
+    {...task('/a/saved', null), form: '/a/step', isNextStep: true},
   ])
-  const {client} = await opened(
-    t,
-    moduleWith({tasks}, () => void (finishes && waiting.shift())),
-  )
-  const offerAfter = async (path: string) => {
-    await client.post(path)
-    const {text} = await client.as(`${client.cookie}; mukda_saved=yes`).get('/a/saved')
-    return /class="next-task" href="([^"]+)"/.exec(text)?.[1]
+  const {client} = await opened(t, moduleWith({tasks}))
+  const offerAt = async (path: string, cookie = '; mukda_saved=yes') => {
+    await client.post('/a/step')
+    const {status, text} = await client.as(client.cookie + cookie).get(path)
+    t.is(status, 200)
+    return /class="offered-step" href="([^"]+)"/.exec(text)?.[1]
   }
   await client.get('/')
-  t.is(await offerAfter('/a/unrelated'), undefined)
-  t.is(await offerAfter('/a/first'), '/urgent', 'the form of a task that remains')
-  finishes = true
-  t.is(await offerAfter('/a/any'), '/a/second')
-  t.is(await offerAfter('/a/any'), '/urgent')
-  t.notRegex((await client.get('/a/saved')).text, /next-task/)
+  t.is(await offerAt('/a/saved'), '/a/step')
+  t.is(await offerAt('/a/other'), undefined)
+  t.is(await offerAt('/a/saved', ''), undefined)
 })
 
 test('the menu lists all of the user’s entries in group order, and marks the current entry', async (t) => {

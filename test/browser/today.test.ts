@@ -81,20 +81,11 @@ test.serial('the response form that an auditee opens from Today shows the findin
   t.regex(await page.locator('main .notice-title').innerText(), /QR Code/)
 })
 
-test.serial(
-  'clicking the menu’s count of pending leave requests lists them, and deciding one request offers a link to the next',
-  async (t) => {
-    const page = await house().as('governor', {viewport})
-    await page.goto('/')
-    await page.locator('.rail-count[href$="/personnel/leave"]').click()
-    await page.getByText('การลา: รอท่านดำเนินการ 2 รายการ').waitFor()
-    const rows = page.locator('.queue a')
-    t.is(await rows.count(), 2)
-    const second = await rows.last().getAttribute('href')
-    await rows.first().click()
-    await page.locator('input[name=outcome]').first().check()
-    await page.locator('main form.form .btn-primary').click()
-    await page.getByRole('link', {name: 'งานถัดไป'}).click()
-    await page.waitForURL(`**${second}`)
-  },
-)
+test.serial('clicking the menu’s count of pending leave requests lists them', async (t) => {
+  const page = await house().as('governor', {viewport})
+  await page.goto('/')
+  await page.locator('.rail-count[href$="/personnel/leave"]').click()
+  await page.getByText('การลา: รอท่านดำเนินการ 2 รายการ').waitFor()
+  const rows = page.locator('.queue a')
+  t.is(await rows.count(), 2)
+})

@@ -1,5 +1,4 @@
-// Ranks the tasks of all modules in one queue, used by the Today page, the navigation counts and the next-task
-// suggestion.
+// Ranks the tasks of all modules in one queue, used by the Today page and the navigation counts.
 import {addDays, type Day} from '#thai'
 import {filterActionableTasks, maxTaskItems, type Task} from './task.ts'
 

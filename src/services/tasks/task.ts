@@ -113,10 +113,7 @@ export type Task = {
   hasCalendarEntry?: boolean
   /** True if the activity is in progress now, which puts the task at the top of the Today page. */
   isRunning?: boolean
-  /**
-   * When the user saves a form and lands on this task's page (`href`), this task is suggested as the next thing to do,
-   * ahead of all others.
-   */
+  /** True if the task is offered on its record's page (`href`) when the user lands there after saving a form. */
   isNextStep?: boolean
 }
 

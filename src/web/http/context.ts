@@ -36,8 +36,8 @@ export type RequestState = {
   navCounts?: ReadonlyMap<string, number>
   /** The paths of the menu entries that lead to an inbox that is empty for this user (see `NavEntry.isEmptyInbox`). */
   emptyInboxes?: ReadonlySet<string>
-  /** The task to offer on the page that follows a saved form. */
-  nextTask?: {label: Message; about: Message | null; href: string}
+  /** The next step of the record that was just saved. */
+  nextStep?: {label: Message; href: string}
   /** The request has an API token, valid or not. */
   byProgram?: true
   /**

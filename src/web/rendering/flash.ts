@@ -20,7 +20,7 @@ export const setFlash = (ctx: Ctx, message?: Flash): unknown =>
     : ctx.cookies.set(savedCookie, 'yes', {sameSite: 'lax'})
 
 /** Whether this page will say that something was saved. */
-export const hasFlash = (ctx: Pick<Ctx, 'cookies'>): boolean => Boolean(ctx.cookies.get(flashCookie))
+const hasFlash = (ctx: Pick<Ctx, 'cookies'>): boolean => Boolean(ctx.cookies.get(flashCookie))
 
 /** Whether the browser was sent here after a change. */
 export const wasRedirectedAfterChange = (ctx: Pick<Ctx, 'cookies'>): boolean =>

@@ -9,7 +9,7 @@ import {buildNavigation, listNavEntries} from './navigation.ts'
 import {buildDemoTourBar} from './tour.ts'
 
 export function layoutModel(ctx: Ctx, deps: Deps) {
-  const {lang, account, caller, navCounts, emptyInboxes, nextTask} = ctx.state
+  const {lang, account, caller, navCounts, emptyInboxes, nextStep} = ctx.state
   const t = translator(lang)
   const other = lang === 'th' ? 'en' : 'th'
   const roleKeys = [...new Set(caller.actor.grants.map((grant) => `role.${grant.role}`))]
@@ -44,13 +44,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
     formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? currentPageUrl(ctx) : null,
     maxTextMegabytes: textLimitsOf(ctx.state).bytes / 2 ** 20,
     ...takeFlash(ctx),
-    nextTask: nextTask
-      ? {
-          label: t(nextTask.label.key, nextTask.label.values),
-          note: nextTask.about ? t(nextTask.about.key, nextTask.about.values) : '',
-          href: nextTask.href,
-        }
-      : null,
+    nextStep: nextStep ? {label: t(nextStep.label.key, nextStep.label.values), href: nextStep.href} : null,
   }
 }
 

@@ -49,7 +49,7 @@ export const buildSampleLayoutModel = (lang: Lang) => ({
   maxTextMegabytes: 1,
   help: '/help',
   flash: 'บันทึกแล้ว',
-  nextTask: {label: 'พิจารณาใบลา', note: 'นายสมชาย ใจดี', href: '/personnel/leave'},
+  nextStep: {label: 'พิจารณาใบลา', href: '/personnel/leave'},
 })
 
 const options = [

@@ -12,7 +12,7 @@ import type {DocumentOutput} from './output.ts'
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const emptyLayoutModel = {
-  layout: {lang: 'th', product: '', saved: false, formPage: null, maxTextMegabytes: 1, clockLeap: null, nextTask: null},
+  layout: {lang: 'th', product: '', saved: false, formPage: null, maxTextMegabytes: 1, clockLeap: null},
   sheet: {
     word: '',
     digits: {label: '', href: ''},

@@ -85,7 +85,7 @@ test('an official requests a salary certificate, HR issues it with a number, and
     t.deepEqual(await listHtmlValidationErrors((await hr.get(`${list}?state=${state}`)).text), [])
 })
 
-test('after HR issues a certificate, the print page offers the next request and leads back to Today', async (t) => {
+test('after HR issues a certificate, the print page leads back to Today', async (t) => {
   const {deps, officer, owner, base} = await house(t)
   for (const purpose of ['สินเชื่อ', 'วีซ่า']) await owner.post(`${base}/certificates`, {purpose})
   const {cookie} = await createTestPerson(deps, {
@@ -93,11 +93,9 @@ test('after HR issues a certificate, the print page offers the next request and 
     unitId: await provinceOfUnit(deps.db, officer.unitId),
   })
   const hr = (await serve(t, deps, {countsTasks: true})).as(cookie)
-  const [first, second] = await waiting(hr)
-  await hr.get('/')
+  const [first] = await waiting(hr)
   const print = (await hr.post(first.href, await formAt(hr, first.href))).location ?? ''
   const {text} = await hr.as(`${cookie}; mukda_saved=yes`).get(print)
-  t.true(text.includes(`class="next-task" href="${second.href}"`))
   t.true(text.includes('<a class="btn" href="/">'))
   t.true((await hr.get(print)).text.includes(`<a class="btn" href="${list}?state`), 'a later visit leads to the list')
 })

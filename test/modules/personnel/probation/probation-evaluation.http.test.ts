@@ -43,7 +43,7 @@ test('after the last probation evaluation, HR has a task to draft the result ord
   t.notRegex((await hr.get('/')).text, offer)
   await createFormSubmitterForLink(t, hr, probationEvaluationPath(id)).send({evaluatedOn: '2027-01-15'})
   const {text} = await hr.as(`${hr.cookie}; mukda_saved=yes`).get(`/personnel/officials/${id}`)
-  t.regex(text, /class="next-task" href="\/personnel\/officials\/probations\?tab/)
+  t.regex(text, /class="offered-step" href="\/personnel\/officials\/probations\?tab/)
   t.regex((await hr.get('/')).text, offer)
   await pass('2027-01-15')
   t.notRegex((await hr.get('/')).text, offer)
