@@ -18,6 +18,7 @@ import {api} from '#services/api'
 import {approvals} from '#services/approvals'
 import {backup} from '#services/backup'
 import {briefing} from '#services/briefing'
+import {bulkActions} from '#services/bulk-actions'
 import {calendar} from '#services/calendar'
 import {dispatch} from '#services/dispatch'
 import {documents} from '#services/documents'
@@ -71,6 +72,7 @@ export const modules: Module[] = [
   proposedTexts,
   signatures,
   exports,
+  bulkActions,
   imports,
   settings,
   seals,

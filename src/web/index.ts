@@ -1,5 +1,6 @@
 // The web layer that modules build their pages with: middleware, routing, forms, lists, rendering and navigation.
 
+export {listBackdatedFields, withPastDateHooks} from './forms/act-days.ts'
 export {isSameValue, omitFromBaseline, readOriginalFormValueHashes} from './forms/baseline.ts'
 export {
   buildConfirmationQuestionsNotice,
@@ -12,7 +13,7 @@ export {
   withdrawalButton,
   withdrawalForm,
 } from './forms/correction-form.ts'
-export type {Widget} from './forms/field.ts'
+export type {Field, Widget} from './forms/field.ts'
 export * as field from './forms/field.ts'
 export {rowField} from './forms/field.ts'
 export {

@@ -255,6 +255,7 @@ export const personnel: Module = {
   scopes,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
   lists: async () => (await import('./lists.ts')).lists,
+  bulkActions: async () => (await import('./bulk-actions.ts')).bulkActions,
   unitCards: async (...args) => (await import('./staff-cards.ts')).loadStaffCards(...args),
   records: {
     ...personnelRecordKinds,

@@ -1,5 +1,7 @@
+import {serveBulkAction} from '#services/bulk-actions'
 import {serveList} from '#services/lists'
 import type {PageRouteRegistrar} from '#web'
+import {bulkActions} from './bulk-actions.ts'
 import {certificateRoutes} from './certificate/certificate.routes.ts'
 import {duplicateRoutes} from './duplicate/duplicate.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
@@ -31,6 +33,7 @@ import {unitRoutes} from './unit/unit.routes.ts'
 
 /** All pages of this module. The first route that matches an address is used. */
 export const routes: PageRouteRegistrar = (router, deps) => {
+  for (const action of bulkActions) serveBulkAction(router, deps, action)
   officialRoutes(router, deps)
   retirementRoutes(router, deps)
   staffDirectoryRoutes(router, deps)

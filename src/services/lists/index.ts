@@ -1,6 +1,13 @@
 // Lists: the page, filters, tables, charts, print and export of each follow from one declaration.
 export {arrangeListRows} from './arranged-data.ts'
 export {isColumnFilterParameter, listFilteredColumnNames} from './arrangement.ts'
+export {
+  type BulkAction,
+  type BulkContext,
+  type BulkOutcome,
+  defineBulkAction,
+  listBulkActions,
+} from './bulk-action.ts'
 export {buildDataCell} from './cells.ts'
 export {applyFilterFormFields} from './filter-fields.ts'
 export {loadListPage, serveList} from './list.routes.ts'
@@ -46,3 +53,4 @@ export {
   translateSheet,
   translateTable,
 } from './sheet.ts'
+export {findListAt, readListedIds} from './ticks.ts'

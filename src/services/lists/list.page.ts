@@ -28,6 +28,7 @@ import {
   listSummaryNotes,
 } from './summary.page.ts'
 import {summarise} from './summary.ts'
+import {buildTickBar} from './ticks.ts'
 
 const defaultPageSize = 50
 
@@ -227,6 +228,7 @@ export async function buildListPage<Row>(view: ListView<Row>) {
   const hasTools = hasContent || chips.length > 0 || problems.length > 0 || Boolean(source.filters)
   const isPartial = !summary && pager.more
   const isSecret = hasContent && hasSecretRows(source, summary && arranged ? arranged.rows : rows)
+  const ticks = await buildTickBar(view, rows, total)
   return {
     ...parts.slots,
     ...pageHead(report ?? view.title, ...above),
@@ -276,7 +278,8 @@ export async function buildListPage<Row>(view: ListView<Row>) {
             download: withQuery(view.linkTo(), {report: query.report, chart: 'png'}),
           }
         : null,
-    ...buildRowsTable(view, rows),
+    ...buildRowsTable(view, rows, ticks !== null),
+    ticks,
     total,
     pager,
     printedRows: isPartial

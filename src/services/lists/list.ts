@@ -99,6 +99,11 @@ export type OpenedList<Row> = ListSource<Row> & {
   exported?: readonly string[]
   /** The address that a row opens. */
   href?(row: Row): string | null
+  /**
+   * Lets the reader tick rows, for the bulk actions of this `kind` of record. `idOf` is needed unless the row's `id` is the
+   * record's, and gives null for a row that cannot be ticked. The actions' forms get the `suggested` values.
+   */
+  ticks?: {kind: string; idOf?(row: Row): string | null; suggested?: ListQuery}
   /** The buttons at the end of a row. */
   rowActions?(row: Row): Optional<Link | ReturnType<typeof confirmButton>>
   /**

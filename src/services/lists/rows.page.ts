@@ -4,6 +4,7 @@ import {withoutEmpty} from './list.ts'
 import {isQuantity, type ListColumn} from './list-column.ts'
 import type {ListView} from './list-view.ts'
 import {markSecretLines} from './secrets.ts'
+import {getTickedId} from './ticks.ts'
 
 /** A link that sorts by a column. `direction` is the value of `aria-sort`, or null if the list is not sorted by it. */
 export function buildSortLink<Row>({arrangement: {sort}, linkTo}: ListView<Row>, column: ListColumn<Row>) {
@@ -18,7 +19,7 @@ const classOf = <Row>(column: ListColumn<Row>): string =>
   isQuantity(column) ? 'number' : (column.width ?? (column.kind ? 'nowrap' : ''))
 
 /** Each item has its cells, and the value of each shown column under the column's name. */
-export function buildRowsTable<Row>(view: ListView<Row>, rows: readonly Row[]) {
+export function buildRowsTable<Row>(view: ListView<Row>, rows: readonly Row[], hasTicks: boolean) {
   const {source, shown, request} = view
   const isSecondLine = ({under}: ListColumn<Row>) => shown.some(({name}) => name === under)
   const columns = shown
@@ -29,7 +30,11 @@ export function buildRowsTable<Row>(view: ListView<Row>, rows: readonly Row[]) {
     const cells = columns.map(({column, under}, index) => {
       const cell = buildPageCell(column, under, row, request)
       if (index === 0 && source.isSecretRow?.(row)) cell.lines = markSecretLines(cell.lines, request.t)
-      return Object.assign(cell, {rowHref: index === 0 ? href : null})
+      const isFirst = index === 0
+      return Object.assign(cell, {
+        rowHref: isFirst ? href : null,
+        tick: isFirst && hasTicks ? getTickedId(source, row) : null,
+      })
     })
     const actions = withoutEmpty(source.rowActions?.(row)).map((action) =>
       'href' in action ? {link: action, confirm: null} : {link: null, confirm: action},

@@ -1008,6 +1008,8 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'POST /personnel/orders': keepsRegisters,
   'GET /personnel/orders/export.xlsx': readsOrders,
   'GET /personnel/orders/new': keepsRegisters,
+  'GET /personnel/orders/selection': keepsRegisters,
+  'POST /personnel/orders/selection': keepsRegisters,
   'GET /personnel/orders/newcomer/new': keepsRegisters,
   'POST /personnel/orders/newcomer': keepsRegisters,
   'GET /personnel/orders/:id/newcomers/new': keepsRegisters,

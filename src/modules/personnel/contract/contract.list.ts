@@ -134,6 +134,7 @@ export const contractList = defineList<Row>({
       withDetails,
       shown: ['name', 'positionTitle', 'agency', 'number', 'endsOn', 'order'],
       href: ({id}) => officialPath(id),
+      ticks: {kind: 'Official', suggested: {orderKind: 'renew'}},
       rowActions: ({id, order}) => [
         canDraft && !order && {label: t('personnel.contract.renew'), href: newOrderForOfficialPath('renew', id)},
       ],

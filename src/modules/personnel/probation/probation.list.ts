@@ -140,6 +140,7 @@ export const probationList = defineList<Row>({
       readAll: () => inTab(tab),
       shown: ['name', 'positionTitle', 'level', 'agency', 'since', 'first', 'last', 'state'],
       href: ({id}) => officialPath(id),
+      ticks: {kind: 'Official', suggested: {orderKind: 'probation-passed'}},
       rowActions: (row) => listActions(request, row),
       filters: () => [
         {

@@ -214,6 +214,7 @@ export const retirementList = defineList<Row>({
       withDetails,
       shown: ['name', 'positionTitle', 'level', 'agency', 'kind', 'retiresOn', 'order'],
       href: ({id}) => officialPath(id),
+      ticks: {kind: 'Official', suggested: {orderKind: 'retire'}},
       filters: () => [
         {
           name: 'year',

@@ -226,6 +226,7 @@ export const staffList = defineList<StaffRow>({
       shown,
       exported: source.columns.map(({name}) => name).filter((name) => !exportedOnRequest.includes(name)),
       href: ({id}) => officialPath(id) + dates,
+      ticks: {kind: 'Official'},
       search: {hint: 'personnel.official.list.searchPlaceholder', isOwn: true},
       filters: () => listRosterFilters(request, directory, filter.indexed, query.status),
       notes,

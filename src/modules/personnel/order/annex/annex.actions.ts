@@ -25,20 +25,17 @@ import {
 } from '../../workbook/position-vocabulary.ts'
 import type {ImportUnit} from '../../workbook/unit-lookup.ts'
 import {buildUnitColumnAllowedValues} from '../../workbook/unit-vocabulary.ts'
-import {omitProblemsThatOnlyHold, validateOrderLines} from '../effect/effect.ts'
 import {
-  buildOrderLineRows,
   lastOrderLineNumber,
   type OrderLineContext,
   requireOrderLineAction,
   rewriteOrderLine,
-  validateOrderLineInputs,
 } from '../line/line.actions.ts'
-import {listUnrepeatableLines, mergeOrderLines} from '../line/line.copy.ts'
+import {planOrderLines} from '../line/line.plan.ts'
 import type {OrderLineInput} from '../line/line.ts'
-import {listOrderLineWarnings, type OrderLineWarning} from '../line/line.warnings.ts'
+import type {OrderLineWarning} from '../line/line.warnings.ts'
 import {lockDraftOrder} from '../order.actions.ts'
-import {insertOrderLines, listOrderLines, officialsByIds, orders, resolveOrderAction} from '../order.store.ts'
+import {insertOrderLines, listOrderLines, orders, resolveOrderAction} from '../order.store.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {
   type AnnexField,
@@ -217,30 +214,13 @@ export async function validateAnnexRows(
       read.push({row, given: input})
     }
   }
-  const lines = await listOrderLines(db, order.id)
-  const inDraft = new Map(lines.map((line) => [line.officialId, line]))
   const inputs = read.map((each) => each.given)
-  const ids = [...lines, ...inputs].map(({officialId}) => officialId)
-  const officials = await officialsByIds(db, [...new Set(ids)])
-  const problems = await validateOrderLineInputs(sight, listUnrepeatableLines(order, lines), inputs, officials)
-  const wanted = (await buildOrderLineRows(db, order, lastOrderLineNumber(lines), inputs, officials)).map(
-    (line, at) => ({
-      line: order.kind === 'correct' ? mergeOrderLines(inDraft.get(line.officialId), line) : line,
-      row: read[at]?.row as AnnexRow,
-      problems: problems[at]?.map(toAnnexCellProblem) ?? [],
-    }),
-  )
-  const isPresent = ({line}: {line: OrderLineTable}) => hasSameContent(line, inDraft.get(line.officialId))
-  const fitting = wanted.filter((each) => each.problems.length === 0).map(({line}) => line)
-  const all = [...new Map([...lines, ...fitting].map((line) => [line.id, line])).values()]
-  const found = omitProblemsThatOnlyHold(order, await validateOrderLines(db, order, all, officials))
-  const problemsByLine = new Map(found.map((each) => [each.lineId, each.problems.map(orderMessageToAnnexProblem)]))
-  const warnings = new Map((await listOrderLineWarnings(db, order, all)).map((each) => [each.id, each]))
-  for (const each of wanted) {
-    const {row, line} = each
-    const wrong = [...each.problems, ...(problemsByLine.get(line.id) ?? [])]
-    const taken = {row: row.place, name: formatAnnexRowName(row), line, warning: warnings.get(line.id)}
-    if (isPresent(each)) checked.present.push(taken)
+  const planned = await planOrderLines(sight, order, await listOrderLines(db, order.id), inputs)
+  for (const [at, {line, warning, isPresent, fieldProblems, problems}] of planned.entries()) {
+    const row = read[at]?.row as AnnexRow
+    const wrong = [...fieldProblems.map(toAnnexCellProblem), ...problems.map(orderMessageToAnnexProblem)]
+    const taken = {row: row.place, name: formatAnnexRowName(row), line, warning}
+    if (isPresent) checked.present.push(taken)
     else if (wrong.length > 0) refuse(row, wrong)
     else checked.accepted.push(taken)
   }
@@ -254,14 +234,6 @@ const duplicateRowProblem = (row: string): RowProblem => ({
   problem: {key: 'annex.problem.twice', values: {row}},
   todo: {key: 'annex.todo.twice'},
 })
-
-const identityColumns = new Set<string>(['id', 'backId', 'place'])
-
-const hasSameContent = (line: OrderLineTable, other: OrderLineTable | undefined): boolean =>
-  other !== undefined &&
-  Object.entries(line).every(
-    ([name, value]) => identityColumns.has(name) || value === other[name as keyof OrderLineTable],
-  )
 
 /**
  * Returns the annex columns for an order.

@@ -25,7 +25,6 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {formatPositionName} from '../../official/official.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {
   buildListUploadPage,
@@ -35,11 +34,11 @@ import {
   translateRowProblems,
 } from '../../workbook/list-import.page.ts'
 import type {ListImportColumns} from '../../workbook/list-import.ts'
+import {describeOrderLine} from '../line/line.plan.ts'
 import {formatOrderLineWarning} from '../line/line.warnings.ts'
 import {orders} from '../order.store.ts'
 import {orderPath, ordersPath} from '../order.ts'
 import {orderCrumbs, orderForms, requireDraftOrder, requireEditableOrder} from '../order-forms.ts'
-import {formatRenewalContractNumber} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import {
   type AcceptedAnnexRow,
@@ -149,31 +148,13 @@ function annexPage(
       sheet: null,
       ...decodeRowPosition(each.row, sheets),
       name: each.name,
-      says: 'line' in each ? describeLine(each, directory, t) : null,
+      says: 'line' in each ? describeOrderLine(each.line, directory, t) : null,
       warning: 'line' in each && each.warning ? formatOrderLineWarning(each.warning, t) : null,
       problems: 'problems' in each ? translateRowProblems(each.problems, t) : [],
     })),
     none: t(`annex.none.${view}`),
   }
 }
-
-/** Describes in one sentence what a line of a personnel order changes for the official. */
-const describeLine = ({line}: AcceptedAnnexRow, directory: UnitDirectory, t: Translate): string =>
-  [
-    formatPositionName({
-      positionTitle: line.toPositionTitle,
-      positionType: line.toPositionType,
-      positionLevel: line.toPositionLevel,
-    }),
-    line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
-    directory.get(line.toUnitId ?? '')?.label,
-    line.otherOffice,
-    formatRenewalContractNumber(line, t),
-    line.toSalary === null ? null : t('order.changeOf.salary', {salary: line.toSalary}),
-    line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
-  ]
-    .filter(Boolean)
-    .join(' · ') || t(`order.kind.${line.action}`)
 
 /**
  * The first fictitious official of the example workbook. The national ID has a valid check digit but begins with 9,

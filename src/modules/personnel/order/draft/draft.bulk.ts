@@ -1,0 +1,157 @@
+// Drafts one order for the officials who are ticked in a list.
+import {can, canSome, type Translate} from '#core'
+import {forbidden, type Message, newId} from '#lib'
+import {type BulkContext, defineBulkAction} from '#services/lists'
+import {type Field, field, type Input} from '#web'
+import {onOfficials, type SelectedOfficial} from '../../official/official.bulk.ts'
+import {levelRank, levelsByPositionType} from '../../position/position-level.ts'
+import {unitDirectory} from '../../unit/unit-directory.ts'
+import {type AnnexField, getAnnexColumnsForAction} from '../annex/annex.ts'
+import {
+  contractRenewalLineFields,
+  orderLineFields,
+  validateLineTypeAndLevel,
+  validateNeededLineFields,
+} from '../line/line.fields.ts'
+import {describeOrderLine, planOrderLines} from '../line/line.plan.ts'
+import {blankOrderLine, type OrderLineInput} from '../line/line.ts'
+import {findPendingOrdersByOfficial} from '../list/list.store.ts'
+import {lockDraftOrder} from '../order.actions.ts'
+import {findProvinceForDraftingOrders, insertOrderLines, orders} from '../order.store.ts'
+import {type OrderAction, orderActions, orderPath, ordersPath} from '../order.ts'
+import {buildRenewalOrderLine} from '../renewal/renewal.ts'
+import type {OrderTable} from '../tables.ts'
+import {draftOrder} from './draft.actions.ts'
+import {orderHeadingFields, pickOrderHeadingValues} from './draft.fields.ts'
+
+/** An order that grants authority has no annex, because each of its entries is different. */
+const kinds = orderActions.filter(getAnnexColumnsForAction)
+
+const hasColumn = (kind: unknown, name: string): boolean =>
+  kinds.some((each) => each === kind && name in (getAnnexColumnsForAction(each)?.headings ?? {}))
+
+const showForItsKinds = <F extends Partial<Record<AnnexField, Field>>>(fields: F) =>
+  Object.fromEntries(
+    Object.entries(fields).map(([name, {widget, schema}]) => [
+      name,
+      {schema, widget: {...widget, shownIf: {field: 'kind', is: kinds.filter((kind) => hasColumn(kind, name))}}},
+    ]),
+  ) as unknown as F
+
+const {otherOffice, toUnitId, toPositionTitle, toPositionType, toPositionLevel, untilOn} = orderLineFields
+const {toDepartment, toRegisterKeeper, toPayer, toPositionNumber, toSalary} = orderLineFields
+const {correctsOrderId: _, subject, effectiveOn, ...otherHeadingFields} = orderHeadingFields
+
+const sharedLineFields = showForItsKinds({
+  ...{toPositionLevel, toPositionType, toUnitId, toPositionTitle, otherOffice},
+  ...{toDepartment, toRegisterKeeper, toPayer, untilOn},
+})
+const fields = {
+  kind: field.select(kinds, 'order.kind', {label: 'order.kindTitle'}),
+  effectiveOn,
+  subject,
+  ...sharedLineFields,
+  ...otherHeadingFields,
+}
+const rowFields = {toPositionNumber, toSalary, contractNumber: contractRenewalLineFields.contractNumber}
+
+/** A field that the order's type hides is still sent, and is ignored. */
+const pickFieldsOfKind = <T extends object>(kind: unknown, values: T) =>
+  Object.fromEntries(Object.entries(values).filter(([name]) => hasColumn(kind, name))) as Partial<T>
+
+const nextPositionLevel = ({positionType: type, positionLevel: level}: SelectedOfficial) =>
+  (type && level && levelsByPositionType[type][levelRank(type, level) + 1]) ?? null
+
+type Entered = Partial<Input<typeof sharedLineFields & typeof rowFields>>
+
+function buildLineInput(kind: OrderAction, official: SelectedOfficial, entered: Entered): OrderLineInput {
+  const {contractNumber = null, ...values} = pickFieldsOfKind(kind, entered)
+  const line = {...blankOrderLine(official.id), ...values}
+  if (kind === 'renew') return buildRenewalOrderLine({...line, untilOn: line.untilOn ?? '', contractNumber})
+  const isNextLevel = kind === 'promote' && line.toPositionLevel === null && line.toPositionType === null
+  return isNextLevel ? {...line, toPositionLevel: nextPositionLevel(official)} : line
+}
+
+const translateAll = (messages: readonly Message[], t: Translate) => messages.map(({key, values}) => t(key, values))
+
+async function requireProvince({db, ability}: BulkContext) {
+  const province = await findProvinceForDraftingOrders(db, ability)
+  if (!province) throw forbidden()
+  return province
+}
+
+export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof fields, typeof rowFields>({
+  ...onOfficials,
+  path: `${ordersPath}/selection`,
+  messages: 'order.bulk',
+  allows: (ability) => canSome(ability, 'draft', 'Order'),
+  fields,
+  rowFields: ({kind}) => pickFieldsOfKind(kind, rowFields),
+  async widgets({db}) {
+    const open = [...(await unitDirectory(db)).values()].filter(({closedOn}) => closedOn === null)
+    return {
+      toUnitId: {options: open.map(({id, label}) => ({value: id, label}))},
+      toPositionLevel: {help: 'order.bulk.levelHelp'},
+    }
+  },
+  suggest(_, officials, {orderKind: kind}) {
+    const [day, ...otherDays] = new Set(officials.map(({retiresOn}) => retiresOn))
+    return {kind, effectiveOn: kind === 'retire' && otherDays.length === 0 ? day : undefined}
+  },
+  check: ({kind, ...input}) => [
+    ...validateLineTypeAndLevel(pickFieldsOfKind(kind, input)),
+    // The other needed values can differ between officials, so their absence is reported for each of them.
+    ...validateNeededLineFields(kind === 'renew' ? 'second' : kind, input).filter(
+      (problem) => problem.field === 'untilOn' || problem.field === 'otherOffice',
+    ),
+  ],
+  async plan(context, officials, input, rowInputOf) {
+    const {db, ability, t} = context
+    const {kind} = input
+    const province = await requireProvince(context)
+    const heading = {kind, ...pickOrderHeadingValues({...input, correctsOrderId: null})}
+    const unsaved = {id: newId(), unitId: province.id, origin: 'own', state: 'draft', issued: 0, secret: 0}
+    const absent = {salaryRoundId: null, correctsOrderId: null, appliedAt: null, subject: ''}
+    const order = {kind, effectiveOn: input.effectiveOn, ...unsaved, ...absent} as OrderTable
+    const inputs = officials.map((row) => buildLineInput(kind, row, {...input, ...rowInputOf(row.id)}))
+    const planned = await planOrderLines(context, order, [], inputs)
+    const pending = await findPendingOrdersByOfficial(
+      db,
+      ability,
+      officials.map(({id}) => id),
+      [kind],
+    )
+    const directory = await unitDirectory(db)
+    const outcomes = planned.map(({line, fieldProblems, problems, warning}, at) => {
+      const refusals = [
+        ...(can(ability, 'correct', 'Official', officials[at] ?? {}) ? [] : [{key: 'refusal.forbidden'}]),
+        ...fieldProblems.map(({message}) => message),
+        ...problems,
+        ...(kind === 'instate' && line.toSalary === null ? [{key: 'order.problem.salaryMissing'}] : []),
+      ]
+      const warnings = [
+        ...(pending.has(line.officialId) ? [{key: 'order.bulk.pending'}] : []),
+        ...(warning?.messages ?? []),
+      ]
+      return {
+        id: line.officialId,
+        change: describeOrderLine(line, directory, t),
+        warnings: translateAll(warnings, t),
+        refusals: translateAll(refusals, t),
+      }
+    })
+    return {
+      outcomes,
+      async write(tx) {
+        const orderId = await draftOrder(tx, province.id, province.name, heading)
+        const accepted = planned.filter((_, at) => outcomes[at]?.refusals.length === 0)
+        await insertOrderLines(
+          tx.db,
+          accepted.map(({line}, at) => ({...line, orderId, place: at + 1})),
+        )
+        orders.tell(tx, await lockDraftOrder(tx, orderId), 'lines-added', {after: {lines: accepted.length}})
+        return orderPath(orderId)
+      },
+    }
+  },
+})
