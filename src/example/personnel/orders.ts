@@ -1,6 +1,6 @@
 // Orders of the example province in every state: draft, proposed, issued, applied and cancelled.
 import {type Caller, type Deps, transact} from '#core'
-import {levelsByPositionType} from '#modules/personnel'
+import {nextLevelOf} from '#modules/personnel'
 import {loadContractEntries} from '#modules/personnel/entry/entry.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {draftOrder, draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
@@ -35,22 +35,14 @@ export async function seedPersonnelOrders(deps: Deps): Promise<void> {
   await seedOtherOrderKinds(context)
 }
 
-/** Returns the next level of the official's position type, or the current level if it is the highest. */
-function levelAbove({positionType, positionLevel}: OfficialRow): NewOrderLine['toPositionLevel'] {
-  const levels = levelsByPositionType[positionType ?? 'วิชาการ'] as readonly NonNullable<
-    NewOrderLine['toPositionLevel']
-  >[]
-  return levels[levels.indexOf(positionLevel ?? 'ปฏิบัติการ') + 1] ?? positionLevel
-}
-
 const promotionLine = (row: OfficialRow): NewOrderLine => ({
   ...blankOrderLine(row.id),
   toPositionType: row.positionType,
-  toPositionLevel: levelAbove(row),
+  toPositionLevel: nextLevelOf(row),
 })
 
-const isPromotable = (row: OfficialRow): boolean =>
-  row.personnelType === 'ข้าราชการ' && (row.positionLevel === 'ปฏิบัติการ' || row.positionLevel === 'ปฏิบัติงาน')
+const isPromotableOn = (day: Day) => (row: OfficialRow) =>
+  row.positionLevel === 'ชำนาญการ' && (row.positionSince ?? day) < addMonths(day, -60)
 
 async function seedAppliedOrders(context: OrderSeedContext): Promise<void> {
   const {today, next, province} = context
@@ -61,8 +53,8 @@ async function seedAppliedOrders(context: OrderSeedContext): Promise<void> {
     return day > least ? day : least
   }
   await seedOrderFromOtherAuthority(context, buildMinistryOrder('promote', addDays(today, -20)), [
-    promotionLine(next(isPromotable)),
-    promotionLine(next(isPromotable)),
+    promotionLine(next(isPromotableOn(today))),
+    promotionLine(next(isPromotableOn(today))),
   ])
   await seedOrderFromOtherAuthority(context, buildMinistryOrder('second', addDays(today, -15)), [
     {...blankOrderLine(next().id), toUnitId: province.id, untilOn: addMonths(today, 5)},
@@ -111,7 +103,7 @@ async function seedFutureOrders(context: OrderSeedContext): Promise<void> {
   await seedOrderFromOtherAuthority(
     context,
     buildMinistryOrder('promote', addDays(today, 17), {orderedOn: addDays(today, -1)}),
-    [promotionLine(next(isPromotable))],
+    [promotionLine(next(isPromotableOn(today)))],
   )
 }
 
@@ -162,7 +154,11 @@ async function seedPendingOrders(context: OrderSeedContext): Promise<void> {
       cites: reassignmentLegalBasis,
       delegationCited: false,
     })
-    await addOrderLine(tx, await draftOrder(tx, province.id, province.name, input), promotionLine(next(isPromotable)))
+    await addOrderLine(
+      tx,
+      await draftOrder(tx, province.id, province.name, input),
+      promotionLine(next(isPromotableOn(today))),
+    )
   })
   const acts = await deps.db
     .selectFrom('account')

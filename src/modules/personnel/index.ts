@@ -208,7 +208,7 @@ export {
   searchPermittedPositions,
 } from './position/position.store.ts'
 export {administrationLevels} from './position/position.ts'
-export {levelsByPositionType, positionTypes, rankedPositionLevels} from './position/position-level.ts'
+export {levelsByPositionType, nextLevelOf, positionTypes, rankedPositionLevels} from './position/position-level.ts'
 export {
   findSuccessorUnit,
   findUnitByName,

@@ -6,6 +6,7 @@ import {leaveTotalList} from './leave/totals.list.ts'
 import {leaveYearList} from './leave/year.list.ts'
 import {comparisonList} from './liaison/comparison.list.ts'
 import {commissionLetterList} from './liaison/letter.list.ts'
+import {eligibilityList} from './movement/eligibility.list.ts'
 import {movementList} from './movement/movement.list.ts'
 import {promotionList} from './movement/promotion.list.ts'
 import {secondmentList} from './movement/secondment.list.ts'
@@ -21,6 +22,7 @@ export const lists: List[] = [
   staffList,
   movementList,
   promotionList,
+  eligibilityList,
   secondmentList,
   retirementList,
   contractList,

@@ -90,8 +90,8 @@ const educationWords = {
   doctor: /ปริญญาเอก|ดุษฎีบัณฑิต|\.ด\./,
   master: /ปริญญาโท|มหาบัณฑิต|\.ม\./,
   bachelor: /^ปริญญาตรี|บัณฑิต|\.บ\./,
-  diploma: /ปวส|ปวท|อนุปริญญา|ต่ำกว่าปริญญา/,
-  vocational: /ปวช/,
+  diploma: /ปวส|ปวท|วิชาชีพชั้นสูง|อนุปริญญา|ต่ำกว่าปริญญา/,
+  vocational: /ปวช|วิชาชีพ$/,
   secondary: /มัธยม|^ม\.\s?\d/,
   primary: /ประถม|^ป\.\s?\d/,
 }
@@ -163,7 +163,48 @@ const promotions = (yearsAgo: number): ExpectedReports[string] => ({
     ),
 })
 
+/** The years in each level before a promotion: the most, and the fewer that a degree allows. */
+const yearsInLevel: Record<string, [number, Partial<Record<keyof typeof educationWords, number>>]> = {
+  ปฏิบัติการ: [6, {master: 4, doctor: 2}],
+  ชำนาญการ: [4, {}],
+  ปฏิบัติงาน: [6, {diploma: 4, bachelor: 4, master: 4, doctor: 4}],
+  ชำนาญงาน: [6, {}],
+}
+
+async function readEligible(db: Db, today: Day, day: Day) {
+  const entries = await db.selectFrom('officialEntry').selectAll().where('kind', '=', 'education').execute()
+  const degrees = entries.filter(({supersededAt, validFrom}) => !supersededAt && (validFrom ?? '') <= day)
+  return (await readStaff(db, today)).filter((row) => {
+    const [most, fewer] = yearsInLevel[row.positionLevel ?? ''] ?? []
+    if (!most || !fewer || row.personnelType !== 'ข้าราชการ' || (row.retiresOn ?? '9') <= day) return false
+    const postings = ['', ...row.postingDays].flatMap((from) => (from <= today && row.postingOn(from)) || [])
+    const inLevel = postings.slice(postings.findLastIndex((post) => post.positionLevel !== row.positionLevel) + 1)
+    const since = inLevel.map((post) => post.validFrom ?? post.positionSince).find(Boolean)
+    const has = (level: keyof typeof educationWords) =>
+      educationWords[level].test(row.education ?? '') ||
+      degrees.some(({officialId, details}) => officialId === row.id && details.includes(`"${level}"`))
+    const years = Object.entries(fewer).flatMap(([level, count]) => (has(level as 'master') ? count : []))
+    return since && wholeYears(since, day) >= Math.min(most, ...years)
+  })
+}
+
+const eligibleAtEndOfYear = (yearsAhead: number): ExpectedReports[string] => ({
+  account,
+  calculate: async (db, today) =>
+    (await readEligible(db, today, `${fiscalYear(today) - 543 + yearsAhead}-09-30`)).map(({id}) => id),
+})
+
 export const expectedStaffReports: ExpectedReports = {
+  'eligibility.reports.today': {
+    account,
+    calculate: async (db, today) => (await readEligible(db, today, today)).map(({id}) => id),
+  },
+  'eligibility.reports.thisYear': eligibleAtEndOfYear(0),
+  'eligibility.reports.nextYear': eligibleAtEndOfYear(1),
+  'eligibility.reports.byAgency': {
+    account,
+    calculate: async (db, today) => tally(await readEligible(db, today, today), (row) => [row.agency, levelOf(row)]),
+  },
   'movement.promotions.thisYear': promotions(0),
   'movement.promotions.lastYear': promotions(1),
   'movement.secondments.report': {

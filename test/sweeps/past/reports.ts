@@ -304,6 +304,7 @@ export const listsOfToday: Record<string, string> = {
   '/personnel/directory/chart': 'hr-head',
   '/personnel/directory/heads': 'hr-head',
   '/personnel/officials/secondments': 'hr-head',
+  '/personnel/officials/eligible': 'hr-head',
   '/personnel/positions': 'hr-head',
   '/personnel/establishment': 'hr-head',
   '/personnel/establishment/print': 'hr-head',
@@ -328,7 +329,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /(accounts?|api|help|settings|health|jobs|files|seals|sign-on|search|tables|line|start|documents|traffic|reports)(/.*)?`),
   'It leads to an address that is read here.': anyOf('/personnel/officials/own'),
   'The export of a list of today’s people.': anyOf(
-    '/personnel/(positions|establishment|directory/heads|officials/secondments)/export.xlsx',
+    '/personnel/(positions|establishment|directory/heads|officials/secondments|officials/eligible)/export.xlsx',
   ),
   'It spans all years, and so names the agencies as they are called today.': anyOf(
     '/personnel/officials/(movements|promotions)(/export.xlsx)?',

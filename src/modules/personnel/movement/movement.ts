@@ -13,6 +13,7 @@ import {
 
 export const movementsPath = `${officialsPath}/movements`
 export const promotionsPath = `${officialsPath}/promotions`
+export const eligibilityPath = `${officialsPath}/eligible`
 export const secondmentsPath = `${officialsPath}/secondments`
 
 /** The list of movements reveals dates of first appointment, so it needs the permission to read `enteredOn`. */

@@ -7,7 +7,7 @@ import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
 import {formatPositionLevel, officialsPath} from '../official/official.ts'
 import {personnelRecordsStartDateSource} from '../records-begin.store.ts'
 import {loadMovements, type Promotion} from './movement.store.ts'
-import {canListMovements, promotionsPath} from './movement.ts'
+import {canListMovements, eligibilityPath, promotionsPath} from './movement.ts'
 import {loadMovementAccess, movedNameColumn} from './movement-source.ts'
 
 const keywords = 'เลื่อนระดับ เลื่อนตำแหน่ง ระดับสูงขึ้น promoted promotion'
@@ -58,7 +58,10 @@ export const promotionList = defineList<Promotion>({
       href,
       search: {},
       notes: [t('movement.promotions.note')],
-      page: () => ({above: [{label: t('personnel.official.list.title'), href: officialsPath}]}),
+      page: () => ({
+        above: [{label: t('personnel.official.list.title'), href: officialsPath}],
+        links: [{label: t('eligibility.title'), href: eligibilityPath}],
+      }),
       exportEventOf: createOfficialExportEventBuilder(ability, '', directory),
     }
   },

@@ -67,6 +67,12 @@ const ambiguousCode = /^[MSD]([12])?$/
 export const levelRank = (type: PositionType, level: PositionLevel): number =>
   (levelsByPositionType[type] as readonly PositionLevel[]).indexOf(level)
 
+/** The next higher level of the same position type. Null if the level is the highest, or either value is unknown. */
+export function nextLevelOf({positionType, positionLevel}: TypeAndLevel): PositionLevel | null {
+  const [type, level] = rankedPositionLevels[rankAmongAllLevels({positionType, positionLevel})] ?? []
+  return (type && level && levelsByPositionType[type][levelRank(type, level) + 1]) ?? null
+}
+
 /** Whether this type has this level. */
 export const isLevelOfPositionType = (level: PositionLevel, type: PositionType): boolean => levelRank(type, level) >= 0
 

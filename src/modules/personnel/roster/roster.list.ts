@@ -16,7 +16,7 @@ import {exportRosterJob} from '../abilities.ts'
 import {contractsPath} from '../contract/contract.ts'
 import {importsPath} from '../import/import.ts'
 import {personnelCoverage} from '../list-columns.ts'
-import {canListMovements, movementsPath} from '../movement/movement.ts'
+import {canListMovements, eligibilityPath, movementsPath} from '../movement/movement.ts'
 import {officialFilterToParams, officialListPageSize, parseOfficialListFilter} from '../official/list/list.ts'
 import {asOfDatesToQueryParams, buildAsOfBanner} from '../official/moment/moment.page.ts'
 import {officialPath, officialsPath, personnelWorkbookPath} from '../official/official.ts'
@@ -135,6 +135,7 @@ function buildPageParts(request: ListRequest, filter: RosterFilter, query: ListQ
     add: canCreate && {label: t('personnel.official.new.title'), href: `${officialsPath}/new`},
     links: [
       canListMovements(ability) && {label: t('movement.title'), href: movementsPath},
+      canListMovements(ability) && {label: t('eligibility.title'), href: eligibilityPath},
       {label: t('personnel.retirement.many'), href: retirementsPath},
       {label: t('personnel.contract.many'), href: contractsPath},
       {label: t('personnel.probation.many'), href: probationsPath},

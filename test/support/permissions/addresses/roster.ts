@@ -24,6 +24,8 @@ export const buildRosterRouteAccess = (officials: TestAccountName[]): Record<str
   'GET /personnel/officials/movements': readsService,
   'GET /personnel/officials/promotions': readsService,
   'GET /personnel/officials/promotions/export.xlsx': registers,
+  'GET /personnel/officials/eligible': readsService,
+  'GET /personnel/officials/eligible/export.xlsx': registers,
   'GET /personnel/officials/secondments': readsService,
   'GET /personnel/officials/secondments/export.xlsx': registers,
   ...form('/personnel/officials/movements/export', registers),

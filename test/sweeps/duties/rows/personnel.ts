@@ -105,6 +105,12 @@ export const rows: RuleTestCases = {
       {delegationCited: 'yes'},
     ),
     orderRow(
+      'civil-service/promotion-time-in-level',
+      {kind: 'promote', effectiveOn: '2026-03-31'},
+      post('ชำนาญการพิเศษ'),
+      {effectiveOn: '2026-04-01'},
+    ),
+    orderRow(
       'civil-service/resignation-notice',
       {kind: 'resign'},
       {submittedOn: '2027-01-10', heldDays: '0', politicalOrElection: 'no'},

@@ -5,6 +5,7 @@ import {serveList} from '#services/lists'
 import type {Routes} from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
 import {contractList} from '../../contract/contract.list.ts'
+import {eligibilityList} from '../../movement/eligibility.list.ts'
 import {movementList} from '../../movement/movement.list.ts'
 import {promotionList} from '../../movement/promotion.list.ts'
 import {secondmentList} from '../../movement/secondment.list.ts'
@@ -20,6 +21,7 @@ export function officialRoutes(router: Routes, deps: Deps): void {
     listExportRoutes(router, deps, list)
   }
   serveList(router, deps, promotionList)
+  serveList(router, deps, eligibilityList)
   serveList(router, deps, secondmentList)
   officialSearchRoutes(router, deps)
   router.get(ownPersonnelFilePath, (ctx) => {

@@ -1,7 +1,8 @@
 // Builds the inputs for compliance rules from a line of a personnel order, the order itself and the official's previous
 // position.
 import type {Facts} from '#core/rules'
-import {levelRank, type PositionLevel, type PositionType} from '../../position/position-level.ts'
+import type {Day} from '#thai'
+import {isPromotion, levelRank, type PositionLevel, type PositionType} from '../../position/position-level.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /**
@@ -29,6 +30,8 @@ export type OrderLineRuleInput = Pick<
      * or from the register of positions.
      */
     administration: string | null
+    /** Since when the official has had the former level, and the highest degree on the effective date. */
+    career?: {levelSince: Day | null; degree: string | null}
   }
 
 /** Leaves out unknown facts, so that a rule that needs them stays undecided. */
@@ -53,9 +56,24 @@ export function buildAppointmentFacts(line: OrderLineRuleInput): Facts {
       consentOnFile: toBoolean(consent),
       provincialService: administration === null ? null : administration === 'provincial',
       ...ranksOf(line, positionType, positionLevel),
+      raisesLevel: raisesLevel(line),
+      fromLevel: before.positionLevel,
+      effectiveOn: line.effectiveOn,
+      ...line.career,
     }),
     orderedOn: line.orderedOn,
   }
+}
+
+/**
+ * Whether an entry gives a higher level of the same position type, whatever the order is called. The file of somebody
+ * who arrives does not show the time served before.
+ */
+function raisesLevel({action, before, toPositionType, toPositionLevel}: OrderLineRuleInput): boolean | null {
+  if (action === 'instate' || action === 'move-in' || toPositionLevel === null) return false
+  if (before.positionLevel === null) return action === 'promote' ? null : false
+  const after = {positionType: toPositionType ?? before.positionType, positionLevel: toPositionLevel}
+  return after.positionType === (before.positionType ?? after.positionType) && isPromotion(before, after)
 }
 
 type Ranks = {fromLevelRank: number | null; toLevelRank: number | null}

@@ -1,6 +1,7 @@
 import {can, type Reader, rowById} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext, RuleSubject} from '#core/rules'
 import {decisionPath, findOpenDecision, findPendingSignatureForm} from '#services/approvals'
+import {officialPath} from '../../official/official.ts'
 import {isOrderCorrectable, orderCorrectionPath} from '../correction/correction.ts'
 import {orderLinePath, orderPath} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
@@ -22,6 +23,14 @@ const factFields: Readonly<Record<string, string>> = {
   politicalOrElection: 'politicalOrElection',
 }
 
+/** The facts that come from the personnel file, each with its field in the form that corrects the file. */
+const fileFields: Readonly<Record<string, string>> = {
+  raisesLevel: 'positionLevel',
+  fromLevel: 'positionLevel',
+  levelSince: 'positionSince',
+  degree: 'education',
+}
+
 /**
  * Returns the path of the form for correcting `fact`, a value on a personnel order's line that a compliance rule
  * checks. Values in `factFields` have their own form. Other values are part of the order's text, which is editable only
@@ -29,10 +38,12 @@ const factFields: Readonly<Record<string, string>> = {
  */
 async function formPath(db: Reader, order: OrderTable, lineId: string, fact: string): Promise<string | null> {
   if (fact in factFields) return `${orderLinePath(lineId)}/facts#f-${factFields[fact]}`
-  if (order.state === 'draft') return `${orderPath(order.id)}/lines/${lineId}/change`
+  const isHeading = fact === 'effectiveOn'
+  if (order.state === 'draft') return `${orderPath(order.id)}/${isHeading ? 'heading' : `lines/${lineId}/change`}`
   const request = await findOpenDecision(db, 'Order', order.id)
   if (request) return `${decisionPath(request.id)}/recall`
-  return isOrderCorrectable(order) ? `${orderCorrectionPath(order.id)}/lines/${lineId}/change` : null
+  if (!isOrderCorrectable(order)) return null
+  return orderCorrectionPath(order.id) + (isHeading ? '' : `/lines/${lineId}/change`)
 }
 
 /**
@@ -43,6 +54,7 @@ export const findFormToFixOrderLineBreach: RuleSubject['mend'] = async (id, fact
   const order = await findOrderByLineId(deps.db, id)
   if (!order) return {href: orderLinePath(id), isAllowed: false}
   const isAllowed = can(ability, 'correct', 'OrderLine', order) && order.officialId !== actor.officialId
+  if (fact in fileFields) return {href: `${officialPath(order.officialId)}/correction#f-${fileFields[fact]}`, isAllowed}
   const href = await formPath(deps.db, order, id, fact)
   return href ? {href, isAllowed} : null
 }

@@ -13,7 +13,10 @@ import {
 import {readFilteredBatch} from '#core/rules'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
+import {loadOfficialDegrees} from '../../entry/education.ts'
+import {findPromotionDegree} from '../../movement/eligibility.ts'
 import {isNotAppointed, leftServiceStatus} from '../../official/official-status.ts'
+import {findLevelSince} from '../../official/tenure/index.ts'
 import {activeOrderStates, appointmentOrderActions, type OrderAction, resignationOrderActions} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {OrderLineRuleInput} from './rule-subject-line.ts'
@@ -55,6 +58,7 @@ async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): 
   const people = await peopleOf(db, officialIds)
   const files = {postings: await postingsOf(db, officialIds), statuses: await statusesOf(db, bound)}
   const posts = await postStates(db, bound, files.postings)
+  const degrees = await loadOfficialDegrees(db, officialIds)
   return bound.flatMap((line) => {
     const order = orders.get(line.orderId)
     const person = people.get(line.officialId)
@@ -69,7 +73,13 @@ async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): 
       hadLeft: status?.status === leftServiceStatus && !isNotAppointed(status),
     }
     const administration = line.administration ?? latestBefore(post, '', effectiveOn, true)?.administration ?? null
-    return [{...line, ...person, unitId, effectiveOn, orderedBy, orderedOn, delegationCited, before, administration}]
+    const own = files.postings.get(line.officialId) ?? []
+    const career = {
+      levelSince: posting ? findLevelSince(own.slice(0, own.indexOf(posting) + 1).reverse(), posting) : null,
+      degree: findPromotionDegree(person.education, degrees.get(line.officialId) ?? [], effectiveOn),
+    }
+    const heading = {unitId, effectiveOn, orderedBy, orderedOn, delegationCited}
+    return [{...line, ...person, ...heading, before, administration, career}]
   })
 }
 
@@ -88,9 +98,12 @@ async function ordersOf(db: Reader, ids: string[], on: Day | null): Promise<Map<
   return new Map(found.filter(binds).map((order) => [order.id, order]))
 }
 
-async function peopleOf(db: Reader, ids: string[]): Promise<Map<string, Person & {personnelType: string}>> {
+async function peopleOf(db: Reader, ids: string[]) {
   const rows = await readInBatches(ids, (batch) =>
-    db.selectFrom('official').select(['id', 'title', 'firstName', 'surname', 'personnelType']).where('id', 'in', batch),
+    db
+      .selectFrom('official')
+      .select(['id', 'title', 'firstName', 'surname', 'personnelType', 'education'])
+      .where('id', 'in', batch),
   )
   return new Map(rows.map(({id, ...person}) => [id, person]))
 }
@@ -109,6 +122,7 @@ const latestBefore = <Row extends Dated>(rows: readonly Row[] | undefined, own: 
 type Posting = Dated & {
   officialId: string
   positionId: string | null
+  positionSince: Day | null
   positionType: string | null
   positionLevel: string | null
 }
@@ -117,7 +131,7 @@ async function postingsOf(db: Reader, officialIds: string[]): Promise<Map<string
   const found: Posting[] = await readInBatches(officialIds, (batch) =>
     db
       .selectFrom('officialPosting')
-      .select(['id', 'officialId', 'validFrom', 'positionId', 'positionType', 'positionLevel'])
+      .select(['id', 'officialId', 'validFrom', 'positionId', 'positionSince', 'positionType', 'positionLevel'])
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom')
@@ -178,13 +192,24 @@ async function ruleSubjectLinesOf(
   return pluckIds(rows)
 }
 
+async function listOwnersOfDegrees(db: Reader, entryIds: string[]): Promise<string[]> {
+  const rows = await readInBatches(entryIds, (batch) =>
+    db
+      .selectFrom('officialEntry')
+      .select('officialId as id')
+      .where('entryId', 'in', batch)
+      .where('kind', '=', 'education'),
+  )
+  return pluckIds(rows)
+}
+
 /** If more personnel files than this change at once, their order entries are rechecked only in the nightly run. */
 const maxFilesToRecheck = 500
 
 /**
  * Creates a function that lists the order lines whose compliance must be rechecked after some events. These are the
- * lines of changed orders, and the lines about officials whose file was corrected. A correction can alter the level
- * that the official held before the order.
+ * lines of changed orders, and the lines about officials whose file or degrees were corrected. A correction can alter
+ * the level that the official held before the order.
  */
 export const createOrderLineRecheckFinder =
   (actions: readonly OrderAction[]) =>
@@ -194,7 +219,7 @@ export const createOrderLineRecheckFinder =
         events.filter((event) => event.subject === wanted && event.type.endsWith(type)).map(({subjectId}) => subjectId),
       ),
     ]
-    const files = about('Official', '.corrected')
+    const files = [...about('Official', '.corrected'), ...(await listOwnersOfDegrees(db, about('OfficialEntry')))]
     return [
       ...(await ruleSubjectLinesOf(db, 'orderId', about('Order'), actions)),
       ...(files.length > maxFilesToRecheck ? [] : await ruleSubjectLinesOf(db, 'officialId', files, actions)),

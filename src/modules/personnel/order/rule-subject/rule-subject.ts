@@ -1,7 +1,9 @@
 import {translator} from '#core'
 import type {Facts, RuleSubject, Subject} from '#core/rules'
 import {formatDay, fullName} from '#thai'
+import {promotionDegreeKeys, promotionDegrees} from '../../movement/eligibility.ts'
 import {personnelTypeFact, positionLevelFact, positionTypeFact} from '../../official/rule-subject/rule-subject.ts'
+import {positionLevels} from '../../position/position-level.ts'
 import {appointmentOrderActions, type OrderAction, orderIssuingAuthorities, resignationOrderActions} from '../order.ts'
 import {formatOrderKind} from '../reinstatement.ts'
 import {findFormToFixOrderLineBreach} from './rule-subject.forms.ts'
@@ -46,6 +48,16 @@ const appointment: Subject = {
     positionLevel: positionLevelFact,
     fromLevelRank: {type: 'int', label: {th: 'ลำดับของระดับเดิม', en: 'rank of the former level'}},
     toLevelRank: {type: 'int', label: {th: 'ลำดับของระดับใหม่', en: 'rank of the new level'}},
+    raisesLevel: {type: 'flag', label: {th: 'การเลื่อนระดับในตำแหน่งประเภทเดิม', en: 'a higher level of the same type'}},
+    fromLevel: {type: 'text', values: positionLevels, label: {th: 'ระดับเดิม', en: 'former level'}},
+    levelSince: {type: 'date', plan: true, label: {th: 'วันที่เข้าสู่ระดับเดิม', en: 'first day in the former level'}},
+    effectiveOn: {type: 'date', plan: true, label: {th: 'วันที่คำสั่งมีผล', en: 'day the order takes effect'}},
+    degree: {
+      type: 'text',
+      values: promotionDegrees,
+      valueKeys: promotionDegreeKeys,
+      label: {th: 'วุฒิการศึกษาสูงสุด', en: 'highest degree'},
+    },
     consentOnFile: {type: 'flag', label: {th: 'หนังสือยินยอมของผู้ได้รับแต่งตั้ง', en: 'written consent is on file'}},
     provincialService: {
       type: 'flag',
@@ -98,7 +110,7 @@ const lineRuleSubject = (
   mend: findFormToFixOrderLineBreach,
   within: (db, {subject: page, id}) =>
     page in pages ? selectRuleCheckedLineIds(db, pages[page] ?? 'orderId', id) : null,
-  touchedBy: {hears: ['Order', 'Official'], ids: createOrderLineRecheckFinder(actions)},
+  touchedBy: {hears: ['Order', 'Official', 'OfficialEntry'], ids: createOrderLineRecheckFinder(actions)},
 })
 
 /**
