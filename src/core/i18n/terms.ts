@@ -1,6 +1,6 @@
 // English for values that are stored in Thai, such as levels, topics and the known units.
 import {once} from '#lib'
-import {formatFiscalYear, formatYear} from '#thai'
+import {formatFiscalYear, formatYear, type Lang} from '#thai'
 import {readTermTranslations} from './message-folders.ts'
 import {translateStoredLabel} from './stored-labels.ts'
 
@@ -31,12 +31,21 @@ function partInEnglish(part: string): string {
 }
 
 /**
- * Translates Thai glossary terms and stored labels in a text into English. The text is split at ` · `, and a part is
- * translated only if it is a stored label or all its Thai words are in the glossary. A name or free text therefore stays
- * unchanged, even if it contains a glossary term.
+ * Translates Thai glossary terms and stored labels in a text into English. The text is split at ` · ` and at line ends,
+ * and a part is translated only if it is a stored label or all its Thai words are in the glossary. A name or free text
+ * therefore stays unchanged, even if it contains a glossary term.
  */
 export const translateGlossaryTermsToEnglish = (text: string): string =>
-  thai.test(text) ? text.split(' · ').map(termsOrLabelInEnglish).join(' · ') : text
+  thai.test(text)
+    ? text
+        .split(/( · |\n)/)
+        .map(termsOrLabelInEnglish)
+        .join('')
+    : text
+
+/** Shows stored terms in the reader's language, for text that no template translates. */
+export const translateTerms = (text: string, lang: Lang): string =>
+  lang === 'en' ? translateGlossaryTermsToEnglish(text) : text
 
 function termsOrLabelInEnglish(part: string): string {
   const english = partInEnglish(part)

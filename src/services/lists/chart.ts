@@ -1,5 +1,5 @@
 // The chart of a grouped list's table. It shows the chosen measure, the columns that the list compares, or else the count.
-import {type Translate, translateGlossaryTermsToEnglish} from '#core'
+import {type Translate, translateTerms} from '#core'
 import {type ChartFigure, chartShades, type SeriesChart} from '#lib/chart'
 import {formatWithCommas} from '#thai'
 import type {Measure} from './arrangement.ts'
@@ -18,8 +18,7 @@ const maxBarsSideBySide = 30
 const lackingMark = '*'
 
 /** Translates the stored Thai terms in a text for an English reader, as a page's template does. */
-export const localiseTerms = (text: string, {lang}: Pick<ListRequest, 'lang'>): string =>
-  lang === 'en' ? translateGlossaryTermsToEnglish(text) : text
+export const localiseTerms = (text: string, {lang}: Pick<ListRequest, 'lang'>): string => translateTerms(text, lang)
 
 /** The series are the side of the table that has few enough values. If that does not decide, time is on the axis. */
 function chooseAxes<Row>({down, across}: Summary<Row>): {categories: Axis<Row>; series: Axis<Row> | null} {

@@ -11,10 +11,10 @@ const untranslatedViews =
 const textarea = /<textarea[\s\S]*?<\/textarea>/
 const typedText = /<(\w+)[^<>]* class="[^"]*\bas-typed\b[\s\S]*?<\/\1>/
 /**
- * Matches attribute values, which are not translated because forms submit them or scripts read them. `aria-label` and
- * `data-label` are excepted, because users read them.
+ * Matches attribute values, which are not translated because forms submit them or scripts read them. `aria-label`,
+ * `data-label` and `title` are excepted, because users read them.
  */
-const attribute = /(?<!-label)="(?:\{\{.*?\}\}|[^"])*"/
+const attribute = /(?<!-label| title)="(?:\{\{.*?\}\}|[^"])*"/
 const blockOrPartial = /\{\{(?:[#/>]|else\b).*?\}\}/
 const valueOrMessage = /\{\{(?:([\w./[\]]+)|(t [^}]*=[^}]*))\}\}/
 const beforeTitle = /\{\{#(?:card|cardHeader|foldedCard|column|fact|recordTab) |\{\{#card [^}]*label=/

@@ -20,6 +20,13 @@ test('a stored label is translated with its dates and years, while names, typed 
     'หนังสือเชิญประชุม, version 1.': 'Meeting notice, version 1.',
     'หนังสือแจ้งมติ ที่ มห 0017.1/12': 'Notice of resolution มห 0017.1/12',
     'สุ่ม 30 จาก 1,420 รายการ วิธีสุ่มอย่างง่าย เลขตั้งต้น 77': '30 of 1,420 items, simple random, seed 77',
+    'สำนักงานคลังจังหวัดมุกดาหาร ได้รับแจ้งข้อตรวจพบเมื่อวันที่ 3 มกราคม พ.ศ. 2570 กำหนดแล้วเสร็จวันที่ 17 กุมภาพันธ์ พ.ศ. 2570\nข้อเสนอแนะ: Count':
+      'Mukdahan Treasury Office was notified of the finding on 3 January 2027. The action is due on 17 February 2027.\nRecommendation: Count',
+    'ได้รับตามคำขอเอกสาร “Orders” ส่งโดย Ms Dao เมื่อ 25 พ.ย. 2569 10:00 น.':
+      'Sent by Ms Dao on 25 Nov 2026 10:00 in response to the request for “Orders”',
+    'ส่งหนังสือติดตามผล ไตรมาสที่ 1 ปีงบประมาณ 2570 ที่ มห 0017.6/12':
+      'Sent the follow-up letter มห 0017.6/12 for quarter 1 of FY 2027 (2570)',
+    'ป่าไร่, Village 6': 'Pa Rai, Village 6',
     '2 items, starting with การจัดการความรู้': '2 items, starting with Knowledge management',
   }))
     t.is(inEnglish(stored), english)
@@ -30,11 +37,11 @@ test('typed text that only resembles a stored label is not translated', (t) => {
     t.is(inEnglish(text), text)
 })
 
-test('every item of the supplied checklists has an English title', (t) => {
+test('every item of the supplied checklists has an English title and, except in PMQA, English requirements', (t) => {
   for (const kind of readdirSync('rules/duties'))
     for (const file of readdirSync(`rules/duties/${kind}`))
-      for (const {title} of JSON.parse(readText(`rules/duties/${kind}/${file}`)).items)
-        t.notRegex(inEnglish(title), /\p{Script=Thai}/u)
+      for (const {title, demands} of JSON.parse(readText(`rules/duties/${kind}/${file}`)).items)
+        for (const text of [title, ...(kind === 'pmqa' ? [] : demands)]) t.notRegex(inEnglish(text), /\p{Script=Thai}/u)
 })
 
 test('an import’s column is named in English beside the Thai heading that the file must have', (t) => {

@@ -29,7 +29,7 @@ const exceptions: [RegExp, string][] = [
     /^\/(audit\/findings\/editions\/:id|damrongtham\/links\/:id|personnel\/certificates\/:id\/issue)$/,
     'the text, addressee or signature block of an official document',
   ],
-  [/^\/(trail|compliance\/rule-changes\/:id)$/, 'summaries of rule changes, as the audit trail recorded them'],
+  [/^\/trail$/, 'summaries of rule changes, as the audit trail recorded them'],
   [
     /\/example\.xlsx$|^\/(audit\/(findings|universe)|agreements\/dashboard|personnel\/(officials|positions))\/export\.xlsx$/,
     'an import reads the workbook',
@@ -39,16 +39,14 @@ const exceptions: [RegExp, string][] = [
     'the workbook is for an import, another system or a Thai agency',
   ],
   [/^\/personnel\/units(\?|\/:id)?$/, 'the official abbreviations of units'],
-  [/^\/settings$/, 'the values of settings, which are edited as they are shown'],
   [/\/correction-requests\/:about$/, 'name titles, which are part of a name'],
-  [/^\/damrongtham\/(mobile|reports)/, 'the names of subdistricts'],
   [
     /^\/audit\/(matrix-library|engagements\/:id\/matrix\/library)/,
     'the starting rows, which are copied into Thai working papers',
   ],
-  [/^\/duties\/(years|items)\/:id/, 'a checklist’s source and requirements, which are copied into Thai reports'],
+  [/^\/duties\/(years|items)\/:id/, 'a checklist’s source and the levels of PMQA, which are copied into Thai reports'],
   [
-    /^\/(meetings\/offers\??|appraisal\/rounds\/:id|duties\/control\/reports\/:id|audit\/annual-reports\/:id.*)$/,
+    /^\/(appraisal\/rounds\/:id|duties\/control\/reports\/:id|audit\/annual-reports\/:id.*)$/,
     'wording proposed for a Thai document',
   ],
 ]
@@ -68,11 +66,19 @@ const describe = (route: string, found: string[]) =>
 
 const isExcepted = (route: string) => exceptions.some(([routes]) => routes.test(route))
 
-/** Lists the Thai texts of an English page. A sheet for printing is an official document. */
+/** Pages that show the values of settings, the sections of a Thai report, or the recorded summary of a rule change. */
+const wholeExceptions = /^\/(settings|audit\/annual-reports\/:id|compliance\/rule-changes\/:id)$/
+
+/** A date or a place in Thai, which the other excepted pages must not have. */
+const dateOrPlace = /\d (?:[ก-๙]+\.[ก-๙]\.|[ก-๙]+(?:คม|ยน|พันธ์)) (?:พ\.ศ\. )?25\d\d|ตำบล|อำเภอ|ห้องประชุม/
+
+/** Lists the Thai texts and tooltips of an English page. A sheet for printing is an official document. */
 export function listThaiOnPage(route: string, html: string): string[] {
-  if (isExcepted(route) || html.includes('class="sheet-page"')) return []
-  const texts = html.replace(thaiByDesign, '').split(/<[^>]*>/)
-  return describe(route, thaiIn(texts.map((text) => unescapeTemplateHtml(text).trim())))
+  if (wholeExceptions.test(route) || html.includes('class="sheet-page"')) return []
+  const page = html.replace(thaiByDesign, '')
+  const tooltips = page.match(/(?<= title=")[^"]*/g) ?? []
+  const found = thaiIn([...page.split(/<[^>]*>/), ...tooltips].map((text) => unescapeTemplateHtml(text).trim()))
+  return describe(route, isExcepted(route) ? found.filter((text) => dateOrPlace.test(text)) : found)
 }
 
 /** Lists the Thai cells of a workbook that was exported in English. */

@@ -1,5 +1,5 @@
 // The page of a docket: what is next, the complaint, each step, who is accused and who works on it.
-import type {Translate} from '#core'
+import {type Translate, translateTerms} from '#core'
 import type {FileView} from '#services/files'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
@@ -107,7 +107,11 @@ export function docketPage(
     stages: buildDocketProgressIndicator(opened, lang, t),
     next: links.filter(({next}) => next),
     otherWays: links.filter(({next}) => !next).map((link) => ({...link, icon: 'plus'})),
-    texts: textColumns.flatMap((name) => optionalFact(t(`docket.field.${name}`), docket[name])),
+    texts: textColumns.flatMap((name) => {
+      // A handover from the Damrongtham centre composes the place from the district and the subdistrict.
+      const text = docket[name] && name === 'whenWhere' ? translateTerms(docket[name], lang) : docket[name]
+      return optionalFact(t(`docket.field.${name}`), text)
+    }),
     facts: [
       ...optionalFact(t('docket.field.receivedOn'), formatDay(docket.receivedOn, lang, 'long')),
       ...optionalFact(t('docket.field.channel'), t(`docket.channel.${docket.channel}`)),

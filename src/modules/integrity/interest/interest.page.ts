@@ -1,4 +1,4 @@
-import {can, type Translate} from '#core'
+import {can, type Translate, translateTerms} from '#core'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {type PageViewerContext, pageHead} from '#web'
 import type {GiftLaw} from '../gift/law.ts'
@@ -47,7 +47,7 @@ export function interestsCard(
   holder: {officialId: string; unitId: string},
   rows: readonly InterestTable[],
   agencies: ReadonlyMap<string, {label: string}>,
-  {ability, t}: PageViewerContext,
+  {ability, lang, t}: PageViewerContext,
   from?: string,
 ) {
   const add = `${officialInterestsPath(holder.officialId)}/new${from ? `?from=${from}` : ''}`
@@ -58,7 +58,7 @@ export function interestsCard(
       about: [
         t(`interest.nature.${row.nature}`),
         t(`interest.heldBy.${row.heldBy}`),
-        agencies.get(row.agencyId ?? '')?.label,
+        translateTerms(agencies.get(row.agencyId ?? '')?.label ?? '', lang),
         row.words,
       ]
         .filter(Boolean)
