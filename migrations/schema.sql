@@ -206,6 +206,7 @@
 -- 0220-annual-report-main-findings
 -- 0221-actual-days
 -- 0222-saved-reports
+-- 0223-agenda-annex
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -1884,7 +1885,7 @@ CREATE TABLE IF NOT EXISTS personnel_order (
   recorded_by text check (length(recorded_by) = 26),
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
   recorded_at text not null,
-  version integer not null, salary_round_id text check (length(salary_round_id) = 26), folder_id text check (length(folder_id) = 26), terms text, preamble text check (substr(preamble, -1) <> ' '),
+  version integer not null, salary_round_id text check (length(salary_round_id) = 26), folder_id text check (length(folder_id) = 26), terms text, preamble text check (substr(preamble, -1) <> ' '), is_citation_chosen integer check (is_citation_chosen in (0, 1)), committee_review text,
   foreign key (unit_id) references unit (id),
   foreign key (corrects_order_id) references personnel_order (id)
 ) strict;
@@ -2140,7 +2141,7 @@ CREATE TABLE IF NOT EXISTS agenda_item (
   carried_from text check (length(carried_from) = 26),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, presider_id text check (length(presider_id) = 26), enclosure_gaps text check (substr(enclosure_gaps, -1) <> ' '), order_taken integer check (typeof(order_taken) in ('integer', 'null')), absentees text check (substr(absentees, -1) <> ' '), generated_lines text check (substr(generated_lines, -1) <> ' '),
+  version integer not null, presider_id text check (length(presider_id) = 26), enclosure_gaps text check (substr(enclosure_gaps, -1) <> ' '), order_taken integer check (typeof(order_taken) in ('integer', 'null')), absentees text check (substr(absentees, -1) <> ' '), generated_lines text check (substr(generated_lines, -1) <> ' '), annex text check (substr(annex, -1) <> ' '),
   foreign key (meeting_id) references meeting (id)
 ) strict;
 
@@ -3034,7 +3035,7 @@ CREATE TABLE IF NOT EXISTS agenda_offer (
   refusal text check (substr(refusal, -1) <> ' '),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, kind text check (length(kind) <= 60 and substr(kind, -1) <> ' '), with_files integer check (with_files in (0, 1)), member_name text check (length(member_name) <= 255 and substr(member_name, -1) <> ' '), account_id text check (length(account_id) = 26), proposed_on text check (proposed_on like '____-__-__'), seen_at text,
+  version integer not null, kind text check (length(kind) <= 60 and substr(kind, -1) <> ' '), with_files integer check (with_files in (0, 1)), member_name text check (length(member_name) <= 255 and substr(member_name, -1) <> ' '), account_id text check (length(account_id) = 26), proposed_on text check (proposed_on like '____-__-__'), seen_at text, annex text check (substr(annex, -1) <> ' '),
   foreign key (committee_id) references committee (id),
   foreign key (item_id) references agenda_item (id)
 ) strict;

@@ -40,6 +40,7 @@ import {minutesEntity} from './minutes/minutes.store.ts'
 import {minutesSubject} from './minutes/minutes.ts'
 import {refreshSentMinutes} from './minutes/redraw.ts'
 import {offeredItemTexts} from './offer/offer.texts.ts'
+import {listOrderHearings} from './offer/order-hearings.ts'
 import {createPartyListener, syncAllOfferedParties} from './offer/party-sync.ts'
 import {memberProposalRecord} from './offer/proposal.store.ts'
 import {handleOrderSecrecyEvents} from './offer/secret-order.ts'
@@ -134,6 +135,7 @@ export const committee: Module = {
   ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject, ...calendarDuties],
   resolutionsForOrder: listResolutionsForOrder,
   citeResolutions,
+  listOrderHearings,
   panels,
   unitCards: async (...args) => (await import('./unit-cards.ts')).loadUnitCards(...args),
   firstSteps,

@@ -135,6 +135,8 @@ export type AgendaItemTable = CommitteeRecordMetadataColumns & {
   title: string
   background: string | null
   proposal: string | null
+  /** The offered record's table as the committee saw it. See `serializeAnnex`. */
+  annex?: string | null
   secrecy: string
   toldOn: string | null
   state: AgendaItemState

@@ -43,7 +43,7 @@ import {alertOnOversightOfficerChanges} from './official/overseer.actions.ts'
 import {writeBuckets} from './official/search/index.ts'
 import {createOrderAnnexImportHandler} from './order/annex/annex.actions.ts'
 import {orderAgendaProposalKind} from './order/draft/draft.offer.ts'
-import {followCitationOfReturnedOrder, followDraftSources} from './order/draft/draft.sources.ts'
+import {followDraftSources, followOrderCitations} from './order/draft/draft.sources.ts'
 import {applyOrders} from './order/effect/effect.actions.ts'
 import {retryHeldOrders} from './order/effect/effect.hold.actions.ts'
 import {orderUndoneOnce} from './order/order.invariants.ts'
@@ -166,7 +166,7 @@ export {
 } from './order/discipline/index.ts'
 export {setOrderResolutionCitation} from './order/draft/draft.actions.ts'
 export {findDraftOrderForResolution} from './order/draft/draft.offer.ts'
-export type {ResolutionForOrder, ResolutionsForOrderFilter} from './order/draft/draft.resolutions.ts'
+export type {OrderHearing, ResolutionForOrder, ResolutionsForOrderFilter} from './order/draft/draft.resolutions.ts'
 export {followCitedResolutions} from './order/draft/draft.sources.ts'
 export type {SalaryIncreaseOrderInput} from './order/increase/increase.actions.ts'
 export {
@@ -331,7 +331,7 @@ export const personnel: Module = {
     {hears: ['Order', 'RoleGrant'], listen: scheduleHandoverJob},
     retryHeldOrders,
     followDraftSources,
-    followCitationOfReturnedOrder(deps),
+    followOrderCitations(deps),
     followUnpaidLeaveSources(deps),
   ],
   nav,

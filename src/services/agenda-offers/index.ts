@@ -1,5 +1,8 @@
 // Lets a module propose its records for a committee's agenda without depending on the committee module.
 import type {Ability, Deps, Reader} from '#core'
+import type {AgendaAnnex} from './annex.ts'
+
+export {type AgendaAnnex, formatAnnex, parseAnnex, serializeAnnex, serializeAnnexRow} from './annex.ts'
 
 /** A record proposed for a committee's agenda. The committee sees only these fields. */
 export type AgendaProposal = {
@@ -36,9 +39,14 @@ export type AgendaProposalKind = {
   ): Promise<AgendaProposal[]>
   /** The people whom the record concerns now. The committee reads them again after every event of the record. */
   concerned(db: Reader, id: string): Promise<AffectedPerson[]>
+  /**
+   * The table that the agenda item and the minutes carry, or null if the record has none to propose any more. It is
+   * read again whenever `concerned` is, and must hold only what every member may see.
+   */
+  annex?(db: Reader, id: string): Promise<AgendaAnnex | null>
   /** Whether the record has been given up, so that the committee has nothing to decide. */
   isAbandoned?(db: Reader, id: string): Promise<boolean>
-  /** The subjects whose events can change the people concerned although they are about another record. */
+  /** The subjects whose events can change the people concerned, or the table, although they are about another record. */
   concernedDependsOn?: readonly string[]
   /**
    * Configures the note that accompanies a proposal. `help` is the message key of its hint. `problem` validates the

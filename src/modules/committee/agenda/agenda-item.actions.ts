@@ -13,6 +13,7 @@ import {isFollowUpAgendaItem} from '../follow-up/follow-up.ts'
 import {loadCommitteeRef, meetings} from '../meeting/meeting.store.ts'
 import {isMeetingOver, meetingSubject} from '../meeting/meeting.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
+import {findOfferOfItem} from '../offer/offer.store.ts'
 import {saveItemTexts} from '../offer/offer.texts.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import type {AgendaItemInput} from './agenda-item.fields.ts'
@@ -180,7 +181,7 @@ export async function changeAgendaItem(
   tx: Tx,
   deps: Deps,
   {id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>,
-  {version, ...input}: AgendaItemInput & {version: number},
+  {version, takesAnnex, ...input}: AgendaItemInput & {version: number; takesAnnex?: boolean},
   answers: ProposalAnswers,
 ): Promise<void> {
   const meeting = await lockMeetingAgenda(tx, meetingId)
@@ -194,7 +195,12 @@ export async function changeAgendaItem(
   const people = await resolveItemAffectedPeople(tx, meeting.unitId, parties)
   const before = joinPartyNames(await listAgendaItemParties(tx.db, [id]))
   const after = joinPartyNames(people)
-  const changes = {...labels, ...(moved && {part: Number(part), place: await nextPosition(tx, meeting, Number(part))})}
+  const annex = takesAnnex && (await findOfferOfItem(tx.db, row))?.annex
+  const changes = {
+    ...labels,
+    ...(annex && {annex}),
+    ...(moved && {part: Number(part), place: await nextPosition(tx, meeting, Number(part))}),
+  }
   const concerned = before === after ? {} : {before: {parties: before}, after: {parties: after}}
   await agendaItems.change(tx, row, changes, 'changed', concerned)
   await setAgendaItemParties(tx.db, id, people)

@@ -1,14 +1,18 @@
 // The fields of an agenda item's forms.
 
+import type {Translate} from '#core'
 import {correctionReason, field, type Input, type VersionedInput} from '#web'
 import {optionalText, requiredCheckboxIdsSchema, requiredChoice} from '#web/fields'
 import {agendaItemKinds, agendaParts, agendaSecrecyLevels} from './agenda-item.ts'
+
+export const agendaPartOptions = (t: Translate) =>
+  agendaParts.map((value) => ({value, label: `${value} ${t(`agenda.part.${value}`)}`}))
 
 export const agendaPartField = field.custom(
   {
     kind: 'radios',
     label: 'agenda.field.part',
-    options: (t) => agendaParts.map((value) => ({value, label: `${value} ${t(`agenda.part.${value}`)}`})),
+    options: agendaPartOptions,
   },
   requiredChoice(agendaParts),
 )

@@ -1,4 +1,5 @@
 import type {Translate} from '#core'
+import {parseAnnex} from '#services/agenda-offers'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {confirmButton, type PageViewerContextWithActor, type Panel, pdfjsUrl} from '#web'
 import {wasAgendaItemOpenedAndClosed, wasClosedWithoutVote} from '../correction/correction.ts'
@@ -14,6 +15,7 @@ import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
 import type {AgendaChangesNotice} from './agenda-change.page.ts'
 import {agendaItemPath} from './agenda-item.ts'
 import type {EnclosureModel} from './enclosures.page.ts'
+import {formatItemBackground} from './item-annex.ts'
 import {buildSecretCopiesCard} from './item-copy.page.ts'
 import {buildGoToPageForm, formatItemPageRanges, type PageLabels} from './pack-page.ts'
 import {isRecusalActive} from './recusal.ts'
@@ -124,7 +126,7 @@ export function agendaItemPage(read: AgendaItemPageData, reader: PageViewerConte
     ],
     room: canEdit && (row.state === 'open' || row.state === 'called') ? `${meetingPath(row.id)}/room` : null,
     kind: item.kind ? t(`agenda.kind.${item.kind}`) : null,
-    background: item.background,
+    background: formatItemBackground(item),
     proposal: item.proposal,
     withoutProposal: explainMissingProposal(read, t),
     minutes: read.minutes,
@@ -177,8 +179,11 @@ function buildPartiesCard(
 ) {
   const own = sitting.recusals.filter(({itemId}) => itemId === item.id)
   const deals = !isMeetingOver(sitting.row) && (item.state === 'waiting' || item.state === 'open')
+  const tabled = new Set(parseAnnex(item.annex).rows.map(([name]) => name))
+  const others = parties.filter(({name}) => !tabled.has(name))
   return {
-    parties: parties.map(({name, officialId}) => ({name, note: officialId ? null : t('agenda.notOfficial')})),
+    inAnnex: parties.length > others.length ? t('offer.annex.concerns', {count: parties.length - others.length}) : null,
+    parties: others.map(({name, officialId}) => ({name, note: officialId ? null : t('agenda.notOfficial')})),
     superiors: leaders.flatMap(({leaderId, officialId}) => {
       const seat = sitting.seats.find((each) => each.officialId === leaderId && each.counts)
       const party = parties.find((each) => each.officialId === officialId)

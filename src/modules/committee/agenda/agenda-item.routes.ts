@@ -22,6 +22,7 @@ import {meetingCrumbs, requireEditableMeeting, requireVisibleMeeting} from '../m
 import {buildLiveMeetingStatus} from '../meeting/now.page.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
+import {buildAnnexChangeNotice} from '../offer/annex-sync.ts'
 import {findItemPathToReview, offeredItemTexts} from '../offer/offer.texts.ts'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {lockProceedings} from '../proceedings/proceedings.actions.ts'
@@ -135,8 +136,14 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   form('edit', {
     path: `${agendaItemRoute}/edit`,
     requireOpen: requireWaiting,
-    fields: agendaItemFields,
-    widgets: ({row}, t) => kindWidget(row, t),
+    fields: {
+      takesAnnex: field.checkbox({label: 'offer.annex.take', help: 'offer.annex.takeHelp', optional: true}),
+      ...agendaItemFields,
+    },
+    widgets: async ({row, item}, t, {state}) => ({
+      ...kindWidget(row, t),
+      takesAnnex: (await buildAnnexChangeNotice(deps.db, state.caller.ability, item, t)) && {},
+    }),
     merges: true,
     proposes: createFormProposals(deps, offeredItemTexts, {rowOf: ({item}: RequestedAgendaItem) => item}),
     values: async ({item}) => ({
@@ -203,10 +210,11 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   const tied = await buildConflictOfInterestNotice(deps, sitting, item, reader)
   const now = row.state === 'open' ? buildLiveMeetingStatus(sitting, reader) : null
   const earlierNotes = await listEarlierDiscussionNotes(deps.db, item, reader)
-  const hasMatter = Boolean(item.background || details.minutes) || earlierNotes.length > 0
+  const hasMatter = Boolean(item.background || item.annex || details.minutes) || earlierNotes.length > 0
   const changedSource = await findItemPathToReview(deps, caller.ability, [item])
+  const annexChange = await buildAnnexChangeNotice(deps.db, caller.ability, item, reader.t)
   const page = agendaItemPage(details, reader)
-  show(ctx, deps, 'committee/agenda/show', {...page, tied, now, earlierNotes, hasMatter, changedSource})
+  show(ctx, deps, 'committee/agenda/show', {...page, tied, now, earlierNotes, hasMatter, changedSource, annexChange})
 }
 
 export function interestDeclarationRoutes(router: Routes, deps: Deps): void {

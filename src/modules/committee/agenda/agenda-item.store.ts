@@ -51,6 +51,8 @@ export const agendaItems = entity('agendaItem', {
     // resolution has its own audit trail events.
     'discussion',
     'resolution',
+    // The table is a copy of the offered record, whose own history has each change.
+    'annex',
   ],
 })
 

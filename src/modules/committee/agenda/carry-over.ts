@@ -29,7 +29,7 @@ export async function carryOverAgendaItems(
     // An item left over from a meeting that took place goes to part 3 (matters arising). An item from a meeting that
     // never began keeps its part.
     const part = (await meetingById(tx.db, item.meetingId))?.openedAt ? 3 : item.part
-    const text = {title, background, proposal, generatedLines: item.generatedLines ?? null}
+    const text = {title, background, proposal, annex: item.annex ?? null, generatedLines: item.generatedLines ?? null}
     const matter = {...text, kind, secrecy, sourceSubject, sourceId, part, carriedFrom: item.id}
     const own = parties.filter(({itemId}) => itemId === item.id)
     const row = await appendAgendaItem(tx, meeting, matter, own, 'carried-over')

@@ -64,6 +64,7 @@ export type AgendaChangeTable = CommitteeRecordMetadataColumns & {
     | 'changed'
     | 'reworded'
     | 'parties'
+    | 'annex'
     | 'withdrawn'
     | 'givenUp'
     | 'givenUpInRoom'

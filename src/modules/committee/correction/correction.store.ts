@@ -59,5 +59,11 @@ export const findConfirmedMinutes = (db: Reader, meetingId: string) =>
     .where('state', '=', 'confirmed')
     .executeTakeFirst()
 
+/** A draft does not count, because it drops the citation of a resolution that is withdrawn. */
 export const isResolutionCitedInOrder = async (db: Reader, resolutionId: string): Promise<boolean> =>
-  (await db.selectFrom('personnelOrder').select('id').where('resolutionId', '=', resolutionId).execute()).length > 0
+  (await db
+    .selectFrom('personnelOrder')
+    .select('id')
+    .where('resolutionId', '=', resolutionId)
+    .where('state', 'not in', ['draft', 'discarded'])
+    .executeTakeFirst()) !== undefined

@@ -18,6 +18,7 @@ import {
   formatEnclosureNumber,
   numberAgendaItems,
 } from '../agenda/agenda-item.ts'
+import {formatItemBackground} from '../agenda/item-annex.ts'
 import type {ItemCopyTable} from '../agenda/tables.ts'
 import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import type {AgendaItemTable} from '../tables.ts'
@@ -134,9 +135,9 @@ export async function loadAgendaViewOptions(db: Reader, itemIds: ReadonlySet<str
   }
 }
 
-const itemTexts = ({background, proposal}: AgendaItemTable) => ({
-  background,
-  proposal: proposal === null ? null : prefixWithLabel('ข้อเสนอ', proposal),
+const itemTexts = (item: AgendaItemTable) => ({
+  background: formatItemBackground(item),
+  proposal: item.proposal === null ? null : prefixWithLabel('ข้อเสนอ', item.proposal),
 })
 
 /** Returns an item's background and proposal, marked as visible only to users who may read the item. */

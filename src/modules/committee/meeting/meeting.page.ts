@@ -153,8 +153,8 @@ export function meetingPage(
 function firstItemToRead({items, files, minutesLinks}: FullMeetingData) {
   const current = items.filter(({state}) => state !== 'withdrawn')
   const withContent = current.find(
-    ({id, proposal, background}) =>
-      proposal || background || minutesLinks.has(id) || files.some(({itemId}) => itemId === id),
+    ({id, proposal, background, annex}) =>
+      proposal || background || annex || minutesLinks.has(id) || files.some(({itemId}) => itemId === id),
   )
   return withContent ?? current[0]
 }

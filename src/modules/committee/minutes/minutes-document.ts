@@ -6,6 +6,7 @@ import {translator} from '#core'
 import {createImmutableJsonReader} from '#lib'
 import {formatDay, prefixWithLabel} from '#thai'
 import {agendaParts, parseNameLines} from '../agenda/agenda-item.ts'
+import {formatItemBackground} from '../agenda/item-annex.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {formatWithheldItemsNote} from '../agenda/withheld-item.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
@@ -188,7 +189,7 @@ function buildMinutesItem(item: AgendaItemTable, recorded: MinutesSourceRecords)
     state === 'noted' ? [acknowledgementResolutionText] : isPutOff ? ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'] : []
   const resolution = vote ? buildResolutionLines(vote, room, recorded) : withoutVote
   const paragraphs = [
-    item.background,
+    formatItemBackground(item),
     item.proposal && prefixWithLabel('ข้อเสนอ', item.proposal),
     ...(openedAt ? describeItemParticipation(item, room, recusals, file) : []),
     item.discussion,

@@ -1,14 +1,15 @@
 // The form fields and actions that propose a record to a committee (an offer) and put it on an agenda.
-import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
+import {type Ability, type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
-import type {AgendaProposalKind} from '#services/agenda-offers'
+import {type AgendaProposalKind, serializeAnnex} from '#services/agenda-offers'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {requiredCheckboxIdsSchema, requiredText} from '#web/fields'
 import {addAgendaItemWithRecusals, lockMeetingAgenda} from '../agenda/agenda-item.actions.ts'
 import {agendaPartField} from '../agenda/agenda-item.fields.ts'
+import {agendaParts} from '../agenda/agenda-item.ts'
 import {findInterestConflictsByMatter} from '../agenda/recusal-detection.ts'
-import {lockCommitteeRow} from '../meeting/meeting.store.ts'
+import {listUpcomingMeetings, lockCommitteeRow} from '../meeting/meeting.store.ts'
 import type {MeetingTable} from '../tables.ts'
 import {
   committeesOfProvince,
@@ -25,11 +26,13 @@ import type {ProposedAgendaItemTable} from './tables.ts'
 export const offerFields = {
   subject: field.hidden(requiredText(60)),
   ids: field.custom({kind: 'checkboxes'}, requiredCheckboxIdsSchema()),
-  committeeId: field.reference({kind: 'radios', label: 'offer.field.committee'}),
+  meetingId: field.reference({kind: 'radios', label: 'offer.field.meeting', optional: true}),
+  part: field.radios(agendaParts, 'agenda.part', {label: 'agenda.field.part', optional: true}),
+  committeeId: field.reference({kind: 'radios', label: 'offer.field.committee', optional: true}),
   note: field.textarea(4000, {help: 'offer.field.noteHelp', optional: true}),
   withFiles: field.checkbox({help: 'offer.field.withFilesHelp', optional: true}),
 }
-type OfferInput = Input<typeof offerFields>
+type OfferInput = Omit<Input<typeof offerFields>, 'meetingId' | 'part'>
 
 export const offerPlacementFields = {
   meetingId: field.reference({kind: 'radios', label: 'offer.field.meeting'}),
@@ -77,10 +80,11 @@ export function requireAgendaProposalKind(
 
 /**
  * Proposes records to a committee, each as a separate agenda item.
+ * @returns the IDs of the offers
  * @throws Refusal not-found; invalid at `ids`: the user may not propose the record, or the committee already has it;
  * invalid at `committeeId`
  */
-export async function proposeRecordsToCommittee(tx: Tx, deps: Deps, input: OfferInput): Promise<void> {
+export async function proposeRecordsToCommittee(tx: Tx, deps: Deps, input: OfferInput): Promise<string[]> {
   const {subject, ids, note} = input
   const kind = requireAgendaProposalKind(deps, tx, subject)
   const offers = await kind.offers({db: tx.db, clock: deps.clock}, tx.ability, {ids})
@@ -107,6 +111,7 @@ export async function proposeRecordsToCommittee(tx: Tx, deps: Deps, input: Offer
     if (key && !problems.some(({field}) => field === 'note')) problems.push({field: 'note', message: {key}})
   }
   if (problems.length > 0) throw invalid(problems)
+  const offerIds: string[] = []
   for (const {id: subjectId, unitId, title, background, proposal, secret} of offers) {
     const row = {
       committeeId: committee.id,
@@ -116,14 +121,41 @@ export async function proposeRecordsToCommittee(tx: Tx, deps: Deps, input: Offer
       title: toOfferTitle(title),
       background,
       proposal,
+      annex: serializeAnnex(await kind.annex?.(tx.db, subjectId)),
       secrecy: secret ? 'secret' : 'open',
       concerned: JSON.stringify(await kind.concerned(tx.db, subjectId)),
       note,
       withFiles: kind.sharesFiles && input.withFiles ? 1 : null,
       state: 'waiting',
     } as const
-    await proposedAgendaItems.add(tx, row, 'made', {subject, unitId, after: {name: committee.name}})
+    offerIds.push(await proposedAgendaItems.add(tx, row, 'made', {subject, unitId, after: {name: committee.name}}))
   }
+  return offerIds
+}
+
+const maxMeetings = 50
+
+/** Lists the upcoming meetings on whose agendas the user may put an offer, the nearest first. */
+export const listMeetingsForOffers = async (db: Reader, ability: Ability, today: Day) =>
+  (await listUpcomingMeetings(db, ability, today, maxMeetings)).filter((row) =>
+    can(ability, 'place', 'AgendaOffer', row),
+  )
+
+/**
+ * Proposes records and, if a meeting is chosen, puts them on its agenda. A record that concerns the user waits for
+ * another secretary.
+ * @returns the number of records that wait for a secretary
+ * @throws Refusal as `proposeRecordsToCommittee`; invalid at `meetingId`
+ */
+export async function proposeAndPlaceRecords(tx: Tx, deps: Deps, input: Input<typeof offerFields>): Promise<number> {
+  const {meetingId, part} = input
+  if (meetingId === null) return (await proposeRecordsToCommittee(tx, deps, input)).length
+  const meeting = (await listMeetingsForOffers(tx.db, tx.ability, tx.today)).find(({id}) => id === meetingId)
+  if (!meeting) throw invalidField('meetingId', 'form.choiceUnknown')
+  const ids = await proposeRecordsToCommittee(tx, deps, {...input, committeeId: meeting.committeeId})
+  const offers = (await listAgendaProposalsForSecretary(tx, tx)).filter(({id}) => ids.includes(id))
+  for (const {id, version} of offers) await acceptAgendaOffer(tx, id, {meetingId, part: part ?? '4', version})
+  return ids.length - offers.length
 }
 
 /**
@@ -161,6 +193,7 @@ export async function addOfferToAgenda(
     part,
     kind,
     ...toAgendaItemTexts(offer),
+    annex: offer.annex ?? null,
     secrecy,
     // Link the agenda item to the record that it is about, so that the record's page can show the resolution. Skip this
     // for a committee member's own proposal, which is not about another record.

@@ -5,6 +5,7 @@ import {findDraftOrderForResolution} from '#modules/personnel'
 import type {TaskLoader} from '#services/tasks'
 import {confirmButton, type Panel, type PanelLoader, withQuery} from '#web'
 import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
+import {formatItemBackground} from '../agenda/item-annex.ts'
 import {committees} from '../committee/committee.store.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {isInquiryCommittee, isMeetingOver, meetingSubject} from '../meeting/meeting.ts'
@@ -72,10 +73,13 @@ function describeItem(item: AgendaItemOfRecord, ability: Ability, t: Translate) 
 }
 
 function describeMinutes(item: AgendaItemOfRecord, ability: Ability, t: Translate) {
-  const {minutesState: state, secrecy, background, discussion} = item
+  const {minutesState: state, secrecy, discussion} = item
   if (state === null || state === 'draft' || item.state === 'withdrawn') return null
   if (secrecy !== 'open' && !can(ability, 'read', 'AgendaItem', item)) return null
-  return {label: t(`offer.minutes.${state}`), paragraphs: [background, discussion].filter((each) => each !== null)}
+  return {
+    label: t(`offer.minutes.${state}`),
+    paragraphs: [formatItemBackground(item), discussion].filter((each) => each !== null),
+  }
 }
 
 function describeOffer(

@@ -1,19 +1,21 @@
 import {canSome, type Deps, recordKinds, type Translate} from '#core'
-import {conflict, forbidden, idPattern, notFound, once} from '#lib'
+import {conflict, forbidden, idPattern, notFound, once, pluckIds} from '#lib'
 import type {AgendaProposal, AgendaProposalKind} from '#services/agenda-offers'
 import {serveList} from '#services/lists'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes, translatorFor} from '#web'
+import {agendaPartOptions} from '../agenda/agenda-item.fields.ts'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {redirectToSavedItem} from '../agenda/item-reading.ts'
-import {type CommitteeRef, listUpcomingMeetings} from '../meeting/meeting.store.ts'
-import {meetingsPath} from '../meeting/meeting.ts'
+import type {CommitteeRef, MeetingRow} from '../meeting/meeting.store.ts'
+import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
 import {formatMeetingName} from '../meeting/meeting-reading.ts'
 import {
   acceptAgendaOffer,
   listAgendaProposalsForSecretary,
+  listMeetingsForOffers,
   offerFields,
   offerPlacementFields,
-  proposeRecordsToCommittee,
+  proposeAndPlaceRecords,
   rejectAgendaOffer,
   requireAgendaProposalKind,
   withdrawAgendaOffer,
@@ -31,9 +33,30 @@ type OfferFormData = {
   /** The ID of the record from whose page the user opened the form. */
   id: string | null
   committees: readonly Pick<CommitteeRef, 'id' | 'name'>[]
+  /** The meetings on whose agendas this user may put the records at once. */
+  meetings: readonly MeetingRow[]
 }
 
-const offeringWidgets = ({kind, offers, committees}: OfferFormData) => ({
+const toMeetingOption = (row: MeetingRow, t: Translate) => ({
+  value: row.id,
+  label: `${formatMeetingName(row, t)} ${t('meeting.onDay', {day: row.heldOn})}`,
+})
+
+const placementWidgets = (meetings: readonly MeetingRow[], t: Translate) =>
+  meetings.length === 0
+    ? {meetingId: null, part: null}
+    : {
+        meetingId: {
+          optional: false,
+          options: [
+            ...meetings.map((row) => toMeetingOption(row, t)),
+            {value: '', label: t('offer.make.noMeetingYet')},
+          ],
+        },
+        part: {optional: false, options: agendaPartOptions(t), shownIf: {field: 'meetingId', is: pluckIds(meetings)}},
+      }
+
+const offeringWidgets = ({kind, offers, committees, meetings}: OfferFormData, t: Translate) => ({
   ids: {
     label: kind.label,
     options: offers.map(({id, title, background}) => ({
@@ -42,7 +65,12 @@ const offeringWidgets = ({kind, offers, committees}: OfferFormData) => ({
       ...(background ? {help: background} : {}),
     })),
   },
-  committeeId: {options: committees.map(({id, name}) => ({value: id, label: name}))},
+  ...placementWidgets(meetings, t),
+  committeeId: {
+    optional: false,
+    options: committees.map(({id, name}) => ({value: id, label: name})),
+    shownIf: {field: 'meetingId', is: ['']},
+  },
   note: kind.note?.help ? {help: kind.note.help} : {},
   withFiles: kind.sharesFiles ? {} : null,
 })
@@ -68,7 +96,6 @@ function offeringHead({subject, kinds, offers, committees}: OfferFormData, t: Tr
 
 const offerRoute = offerPath(':offer')
 const maxOffered = 50
-const maxMeetings = 50
 
 const keyOf = (name: string) => `offer.${name}`
 
@@ -90,18 +117,28 @@ function departmentForms(router: Routes, deps: Deps): void {
       return once(() => loadOfferFormData(ctx, deps, kinds))
     },
     fields: offerFields,
-    widgets: async (offering) => offeringWidgets(await offering()),
+    check: ({meetingId, committeeId}) =>
+      meetingId || committeeId ? [] : [{field: 'committeeId', message: {key: 'form.choiceRequired'}}],
+    widgets: async (offering, t) => offeringWidgets(await offering(), t),
     async values(offering) {
-      const {id, subject} = await offering()
+      const {id, subject, meetings} = await offering()
+      // The nearest meeting is proposed unless there are several committees to choose from.
+      const [next] = new Set(meetings.map(({committeeId}) => committeeId)).size === 1 ? meetings : []
       // The checkbox that shares the record's files with the committee is ticked by default. It starts unticked for
       // record types whose files are hidden even from some users who may read the record.
-      return {ids: [id ?? []].flat(), withFiles: !recordKinds(deps).get(subject)?.hidesFiles}
+      return {
+        ids: [id ?? []].flat(),
+        meetingId: next?.id,
+        part: '4',
+        withFiles: !recordKinds(deps).get(subject)?.hidesFiles,
+      }
     },
     async page(offering, t) {
-      const {kind, subject, id} = await offering()
+      const {kind, subject, id, meetings} = await offering()
       return {
         lead: t(kind.sharesFiles ? 'offer.make.leadWithFiles' : 'offer.make.lead'),
         back: id === null ? '/' : recordPath(deps, {subject, subjectId: id}),
+        ...(meetings.length > 0 && {verb: t('offer.make.title')}),
         hidden: [{name: 'subject', value: subject}],
       }
     },
@@ -110,10 +147,17 @@ function departmentForms(router: Routes, deps: Deps): void {
       ...(await page()),
       ...offeringHead(await offering(), translatorFor(ctx)),
     }),
-    run: (tx, _, input) => proposeRecordsToCommittee(tx, deps, input).then(() => input),
-    redirect: ({subject, ids: [subjectId, ...more]}) =>
-      subjectId && more.length === 0 ? recordPath(deps, {subject, subjectId}) : `${offersPath}/new?subject=${subject}`,
-    flash: ({ids}) => ({key: 'offer.said.made', values: {count: ids.length}}),
+    run: async (tx, _, input) => ({...input, waiting: await proposeAndPlaceRecords(tx, deps, input)}),
+    redirect({subject, meetingId, ids: [subjectId, ...more]}) {
+      if (meetingId) return meetingPath(meetingId)
+      return subjectId && more.length === 0
+        ? recordPath(deps, {subject, subjectId})
+        : `${offersPath}/new?subject=${subject}`
+    },
+    flash({meetingId, waiting: count}) {
+      if (!meetingId) return {key: 'offer.said.made', values: {count}}
+      return count > 0 ? {key: 'offer.said.concernsYou', values: {count}, isWarning: true} : {key: 'offer.said.placed'}
+    },
     created: true,
   })
   form('withdrawal', {
@@ -143,7 +187,7 @@ function secretaryForms(router: Routes, deps: Deps): void {
     page: (offer: OfferRow | undefined) => ({lead: requireWaitingOffer(offer).title}),
   }
   async function meetingsFor(offer: OfferRow | undefined, {state}: Ctx) {
-    const meetings = await listUpcomingMeetings(deps.db, state.caller.ability, deps.clock.today(), maxMeetings)
+    const meetings = await listMeetingsForOffers(deps.db, state.caller.ability, deps.clock.today())
     return meetings.filter(({committeeId}) => committeeId === offer?.committeeId)
   }
   form('placing', {
@@ -159,12 +203,7 @@ function secretaryForms(router: Routes, deps: Deps): void {
     },
     fields: offerPlacementFields,
     widgets: async (offer, t, ctx) => ({
-      meetingId: {
-        options: (await meetingsFor(offer, ctx)).map((row) => ({
-          value: row.id,
-          label: `${formatMeetingName(row, t)} ${t('meeting.onDay', {day: row.heldOn})}`,
-        })),
-      },
+      meetingId: {options: (await meetingsFor(offer, ctx)).map((row) => toMeetingOption(row, t))},
       part: parseAffectedPeople(requireWaitingOffer(offer)).length > 0 ? {help: 'offer.field.recusalHelp'} : {},
     }),
     values: async (offer, ctx) => ({meetingId: (await meetingsFor(offer, ctx))[0]?.id, part: '4'}),
@@ -221,5 +260,9 @@ async function loadOfferFormData(ctx: Ctx, deps: Deps, kinds: OfferFormData['kin
   const all = [...named, ...ticked, ...(await kind.offers(deps, ability, {most: maxOffered}))]
   const offers = [...new Map(all.map((each) => [each.id, each])).values()]
   const [first] = offers
-  return {subject, kind, kinds, offers, id, committees: first ? await committeesOfProvince(deps.db, first.unitId) : []}
+  const committees = first ? await committeesOfProvince(deps.db, first.unitId) : []
+  const meetings = (await listMeetingsForOffers(deps.db, ability, deps.clock.today())).filter(({committeeId}) =>
+    committees.some((committee) => committee.id === committeeId),
+  )
+  return {subject, kind, kinds, offers, id, committees, meetings}
 }

@@ -2,6 +2,7 @@
 
 import {type Deps, type Listener, type Tx, transact} from '#core'
 import {pluckIds} from '#lib'
+import {followCitedResolutions} from '#modules/personnel'
 import type {AffectedPerson, AgendaProposalKind} from '#services/agenda-offers'
 import type {JobRunner} from '#services/jobs'
 import {joinPartyNames, recordAgendaChange} from '../agenda/agenda-item.actions.ts'
@@ -12,6 +13,7 @@ import {invalidateCommitteeAbilities} from '../agenda/recusal.store.ts'
 import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
+import {syncOfferedAnnex} from './annex-sync.ts'
 import {listOfferedRecords, listPendingOfferedRecords, listSourcesOfItems, proposedAgendaItems} from './offer.store.ts'
 import {getAgendaProposalKinds, parseAffectedPeople} from './offer.ts'
 import {listOfferedMatters} from './source.store.ts'
@@ -95,7 +97,7 @@ export function createPartyListener(deps: Deps): Listener {
       for (const record of new Map(records.map((each) => [each.subject + each.subjectId, each])).values()) {
         const kind = kinds.get(record.subject)
         if (!kind) continue
-        await syncOfferedParties(tx, kind, record)
+        await syncOfferedAnnex(tx, kind, record, await syncOfferedParties(tx, kind, record))
         await syncOfferedTexts(tx, deps, kind, record)
       }
       await tx.flush()
@@ -112,10 +114,12 @@ export const syncAllOfferedParties: JobRunner = async (deps, {caller, signal}) =
     if (!kind) continue
     await transact(deps, caller, async (tx) => {
       const hasNewTexts = await syncOfferedTexts(tx, deps, kind, record)
-      if ((await syncOfferedParties(tx, kind, record)) || hasNewTexts)
+      const hasNewAnnex = await syncOfferedAnnex(tx, kind, record)
+      if ((await syncOfferedParties(tx, kind, record)) || hasNewTexts || hasNewAnnex)
         tx.record({type: 'committee.offer.parties-updated', subject: record.subject, subjectId: record.subjectId})
     })
   }
   await transact(deps, caller, syncUndecidedRecusals)
+  await transact(deps, caller, (tx) => followCitedResolutions(tx, deps))
   return {}
 }

@@ -83,3 +83,20 @@ export const listScheduledMeetings = (db: Reader, committeeId: string, today: Da
     .orderBy('heldOn')
     .orderBy('id')
     .execute()
+
+/** Lists the items that a meeting has dealt with and that are about these orders or have these resolutions, oldest first. */
+export const listClosedItemsOfOrders = (db: Reader, orderIds: readonly string[], resolutionIds: readonly string[]) =>
+  db
+    .selectFrom('agendaItem')
+    .innerJoin('meeting', 'meeting.id', 'agendaItem.meetingId')
+    .innerJoin('committee', 'committee.id', 'agendaItem.committeeId')
+    .leftJoin('resolution', 'resolution.itemId', 'agendaItem.id')
+    .select(['agendaItem.id', 'agendaItem.committeeId', 'sourceId', 'proposal', 'annex', 'agendaItem.state'])
+    .select(['meeting.number', 'meeting.year', 'committee.name as committeeName'])
+    .select(['resolution.id as resolutionId', 'resolution.text', 'resolution.carried'])
+    .where('sourceSubject', '=', 'Order')
+    .where((where) => where('sourceId', 'in', ['', ...orderIds]).or('resolution.id', 'in', ['', ...resolutionIds]))
+    .where('agendaItem.state', 'in', ['decided', 'deferred', 'noted'])
+    .orderBy('meeting.heldOn')
+    .orderBy('agendaItem.id')
+    .execute()

@@ -30,6 +30,8 @@ export type ProposedAgendaItemTable = CommitteeRecordMetadataColumns & {
   title: string
   background: string | null
   proposal: string | null
+  /** The record's table as it is now. See `serializeAnnex`. */
+  annex?: string | null
   secrecy: string
   /** 1 if the record's attachments become attachments of the agenda item. */
   withFiles: number | null

@@ -4,6 +4,7 @@ import {translator} from '#core'
 import type {PdfParagraph, PdfSection} from '#lib/pdf'
 import type {FileConversionMetadata, FileTable} from '#services/files'
 import {agendaParts} from '../agenda/agenda-item.ts'
+import {formatItemBackground} from '../agenda/item-annex.ts'
 import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {buildMeetingHeading, highestSecrecyLabel} from '../meeting/agenda.paper.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
@@ -194,7 +195,7 @@ function itemSection(each: PackItem, footer: string): PackSection {
     {style: 'heading', text: `${number} ${item.title}`},
     ...(item.sourceSubject === meetingSubject && !hasMinutes ? [note(t('minutes'))] : []),
     ...(carried ? [note(carried.from)] : []),
-    ...part(thai('agenda.field.background'), item.background),
+    ...part(thai('agenda.field.background'), formatItemBackground(item)),
     ...shown.flatMap(({label, text}) => part(label, text)),
     ...part(thai('agenda.carriedQuestions'), carried?.questions.join('\n') ?? null),
     ...part(thai('agenda.field.proposal'), item.proposal),

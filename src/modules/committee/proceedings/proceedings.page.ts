@@ -1,6 +1,7 @@
 // The view model of the form on which a meeting's proceedings are recorded.
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
+import {formatAnnex} from '#services/agenda-offers'
 import {callout, type FormModel, field} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {meetingPath} from '../meeting/meeting.ts'
@@ -108,6 +109,7 @@ function buildItemRow(
       proceedings.adoption !== null ||
       [row.title, row.background, row.proposal].some((each) => each && !isRecorded(each)),
     href: agendaItemPath(item),
+    annex: formatAnnex(item.annex),
     penalty: isDisciplinaryPenaltyItem(item) ? row.penalty : null,
     corrected: !isDecided && awaitingConfirmation.includes(item.sourceId ?? '') ? row.corrected : null,
     // Turn off the search box in the drop-downs for recusal grounds. It is not needed, and one box for every member at

@@ -136,13 +136,12 @@ export const listBegunOrders = (db: Reader, resolutionIds: string[]) =>
     .where('matching.resolutionId', 'is', null)
     .execute()
 
-/** Lists the draft orders that were put before a committee and approved, but do not cite a resolution yet. */
-export const listApprovedDraftOrders = (db: Reader, ability: Ability) =>
+/** Lists the resolutions on orders that were put before a committee and are still drafts, oldest first. */
+export const listResolvedDraftOrders = (db: Reader, ability: Ability) =>
   selectPassedResolutions(db)
     .innerJoin('personnelOrder', 'personnelOrder.id', 'agendaItem.sourceId')
     .select(['personnelOrder.id as orderId'])
     .where('personnelOrder.state', '=', 'draft')
-    .where('personnelOrder.resolutionId', 'is', null)
     .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
     .where(visible(ability, 'hear', 'AgendaItem', 'agendaItem'))
     .orderBy('resolution.id')

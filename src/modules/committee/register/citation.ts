@@ -10,10 +10,10 @@ import {
   type CitableResolution,
   citableResolutions,
   isAwaitingOrder,
-  listApprovedDraftOrders,
   listBegunOrders,
   listPassedResolutions,
   listResolutionsAwaitingOrder,
+  listResolvedDraftOrders,
   type Reading,
 } from './citation.store.ts'
 import {orderResolutionCitationPath} from './register.ts'
@@ -54,11 +54,14 @@ function buildTask(key: string, row: CitableResolution, href: string): Task {
 const citeTask = (row: CitableResolution, orderId: string): Task =>
   buildTask('resolutions.order.citeTask', row, withQuery(orderResolutionCitationPath(orderId), {resolutionId: row.id}))
 
-/** Asks HR to draft the order that a resolution needs, or to cite the resolution in a draft that already exists. */
+/** Asks HR to draft the order that a resolution needs, to cite it in a draft, or to continue with a resolved draft. */
 export const loadResolutionOrderTasks: TaskLoader = async ({db, clock}, {ability, actor}) => {
-  const approved = (await listApprovedDraftOrders(db, ability)).map((row) => citeTask(row, row.orderId))
+  const drafts = new Map((await listResolvedDraftOrders(db, ability)).map((row) => [row.orderId, row]))
+  const resolved = [...drafts].map(([id, row]) =>
+    buildTask('resolutions.order.continueTask', row, `${ordersPath}/${id}`),
+  )
   const awaiting = await listResolutionsAwaitingOrder({db, ability, actor, today: clock.today()})
-  if (awaiting.length === 0) return approved
+  if (awaiting.length === 0) return resolved
   const parties = await listAgendaItemParties(
     db,
     awaiting.map(({itemId}) => itemId),
@@ -74,5 +77,5 @@ export const loadResolutionOrderTasks: TaskLoader = async ({db, clock}, {ability
     const query = {kind: row.orderKind ?? '', officialId: other ? '' : officialId, resolutionId: row.id}
     return buildTask('resolutions.order.draftTask', row, withQuery(`${ordersPath}/new`, query))
   })
-  return [...approved, ...requested]
+  return [...resolved, ...requested]
 }

@@ -47,6 +47,13 @@ export const getMinorityVote = ({carried, votesFor, votesAgainst}: VoteCounts) =
 const rejectionWordingPattern =
   /(?:^|มติ\s*)ไม่|ไม่\s*(?:อนุมัติ|อนุญาต|เห็นชอบ|เห็นด้วย|รับรอง)|ตกไป|(?:^|มติ|ให้)\s*(?:ยก(?:คำ|เลิก|อุทธรณ์|เรื่อง|ข้อ)|ระงับ|ยุติ|ยับยั้ง|ชะลอ|งด|ปฏิเสธ|ถอน|คง|มิให้|ห้าม)/
 
+const reservationPattern = /ยกเว้น|เว้นแต่|ทบทวน|เลื่อน(?:การพิจารณา|วาระ|ไป)|(?:ครั้ง|คราว)(?:ต่อไป|ถัดไป|หน้า)/
+
+/** Whether a resolution that was carried may nevertheless refuse, limit or defer what its item proposes. */
+export const mayWithholdApproval = (text: string, {proposal}: Pick<AgendaItemTable, 'proposal'>): boolean =>
+  !isSameNormalisedText(text, proposal) &&
+  (text === acknowledgementResolutionText || rejectionWordingPattern.test(text) || reservationPattern.test(text))
+
 /**
  * Whether a resolution still contains dots that its template left to be filled in. Dots count only after certain words,
  * such as 'ให้ …'. This avoids matching the title of a draft regulation, whose year is properly written as 'พ.ศ. …'.

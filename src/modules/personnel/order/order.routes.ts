@@ -20,7 +20,7 @@ import {orderIssueFields} from './order.fields.ts'
 import {findRequestApprovalDate, loadOrderApprover, orders} from './order.store.ts'
 import {isDisciplinaryOrderKind, orderApprovalKindName, orderPath} from './order.ts'
 import {listOrderSigners, orderForms, requireVisibleOrder} from './order-forms.ts'
-import {buildOrderDifferencesNotice, loadOrderPage} from './page/page.load.ts'
+import {buildCommitteeNotice, buildOrderDifferencesNotice, loadOrderPage} from './page/page.load.ts'
 import {loadOrderPayVisibility, orderDocumentTemplate, revealOrderNationalIds} from './paper/paper.page.ts'
 import {orderApprovalKind} from './paper/paper.proposal.ts'
 import {issueOrder, proposeOrder, refreshOutdatedOrder} from './proposal.actions.ts'
@@ -76,9 +76,10 @@ export function orderRoutes(router: Routes, deps: Deps): void {
   })
   const compared = {
     view: 'personnel/order/step',
-    model: async (order: OrderTable, {page}: FormViewContext, {state}: Ctx) => ({
+    model: async (order: OrderTable, {page}: FormViewContext, ctx: Ctx) => ({
       ...(await page()),
-      differences: await buildOrderDifferencesNotice(deps, state.caller, order, state.lang),
+      differences: await buildOrderDifferencesNotice(deps, ctx.state.caller, order, ctx.state.lang),
+      committeeNotice: await buildCommitteeNotice(deps.db, order, translatorFor(ctx)),
     }),
     suggest: () => ({together: true}),
   }

@@ -56,6 +56,8 @@ export const orders = entity('personnelOrder', {
     'appliedAt',
     'recordedBy',
     'resolutionId',
+    'isCitationChosen',
+    'committeeReview',
     'salaryRoundId',
     'terms',
     'folderId',

@@ -206,6 +206,8 @@ export const orderStates = Object.keys(tones) as OrderState[]
  */
 export const activeOrderStates: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
 
+export const unissuedOrderStates: readonly OrderState[] = ['draft', 'proposed', 'approved']
+
 /** An order that a correction has replaced is stored as cancelled, so the label depends on the order that undid it. */
 export const orderStatusLabel = (state: OrderState, t: Translate, undoneBy?: {kind: OrderKind}): string =>
   t(state === 'cancelled' && undoneBy?.kind === 'correct' ? 'order.replaced' : `order.state.${state}`)

@@ -19,6 +19,7 @@ import {issueRegisterNumber, orderRegisterCode} from '#services/registers'
 import {fullName, isSameName} from '#thai'
 import {isApprovedByDelegate} from './acting/acting.actions.ts'
 import {listCitationChanges} from './draft/draft.resolutions.ts'
+import {listCommitteeWarnings} from './draft/draft.review.ts'
 import {followCitedResolutions} from './draft/draft.sources.ts'
 import {validateOrderBeforeIssue} from './effect/effect.ts'
 import {listOrdersInBatch, listOrdersSharingApproval} from './folder.store.ts'
@@ -111,7 +112,9 @@ async function proposeFolder(
 async function withRoundWarnings({db}: Tx, deps: Deps, order: OrderTable): Promise<{terms?: string}> {
   if (!order.terms || !order.salaryRoundId || isSalaryAmendment(order)) return {}
   const messages = await (await loadSalaryRoundHooks(deps)).questions(db, order.salaryRoundId)
-  const warnings = messages.map(({key, values}) => translator('th')(key, values)).join(' ')
+  const warnings = [...(await listCommitteeWarnings(db, order)), ...messages]
+    .map(({key, values}) => translator('th')(key, values))
+    .join(' ')
   return {terms: JSON.stringify({...parseSalaryIncreaseTerms(order), warnings})}
 }
 

@@ -10,6 +10,13 @@ declare module '#core' {
   }
 }
 
+export type CommitteeReview = {
+  /** The meetings that last dealt with the order and did not approve it. */
+  objections: {outcome: string; committee: string; number: number; year: number}[]
+  /** The hashes of the rows that the cited resolution approved, or null if that resolution is about no draft order. */
+  approvedRows: string[] | null
+}
+
 export type OrderTable = {
   id: string
   kind: OrderKind
@@ -35,6 +42,10 @@ export type OrderTable = {
   /** The committee resolution that the order follows, and how the order cites it. */
   resolutionId: string | null
   resolutionCited: string | null
+  /** 1 if HR has changed or removed the citation. The draft then no longer chooses its resolution by itself. */
+  isCitationChosen?: number | null
+  /** What committees decided about the order, for the warnings to HR and the signer. It is derived until the issue. */
+  committeeReview?: Json<CommitteeReview> | null
   correctsOrderId: string | null
   /** The salary round that calculated this order's entries. */
   salaryRoundId: string | null

@@ -133,14 +133,11 @@ test('putting a draft order on an agenda recuses the members named in it, and th
   const read = panelIn((await hr.getJson(order)).json())
   t.like(read?.items[0], {text: 'เห็นชอบให้ออกคำสั่ง', badge: {label: 'ผ่าน'}})
 
-  t.true((await hr.get('/')).text.includes(read?.cite ?? '-'), 'citing the resolution is a task')
   const citation = await hr.get(read?.cite ?? '')
   t.deepEqual(await listHtmlValidationErrors(citation.text), [])
-  const {id: resolutionId} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   const unknown = {resolutionId: committeeId, version: String(version)}
   t.is((await hr.post(read?.cite ?? '', unknown)).status, 422)
-  await postAcceptedForm(t, hr, read?.cite ?? '', {resolutionId, version: String(version)})
   const print = await hr.get(`${order}/print`)
   t.regex(print.text, /ตามมติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570 เมื่อวันที่ 15 มกราคม พ\.ศ\. 2570 จึงให้/)
 
@@ -149,9 +146,14 @@ test('putting a draft order on an agenda recuses the members named in it, and th
     .select('version')
     .where('id', '=', item.slice(-26))
     .executeTakeFirstOrThrow()
-  const refused = await secretary.post(`${item}/vote/withdrawal`, {reason: 'ผิดเรื่อง', version: String(decided.version)})
-  t.is(refused.status, 409, 'the vote that an order cites is not withdrawn')
+  const withdraw = () => secretary.post(`${item}/vote/withdrawal`, {reason: 'ผิดเรื่อง', version: String(decided.version)})
+  await deps.db.updateTable('personnelOrder').set({state: 'proposed'}).execute()
+  const refused = await withdraw()
+  t.is(refused.status, 409, 'the vote that a submitted order cites is not withdrawn')
   t.regex(refused.text, /มีคำสั่งที่อ้างถึงมตินี้/)
+  await deps.db.updateTable('personnelOrder').set({state: 'draft'}).execute()
+  t.is((await withdraw()).status, 303)
+  t.notRegex((await hr.get(`${order}/print`)).text, /ตามมติ/)
 })
 
 test('HR can propose an office’s performance agreement to a committee, but never an individual’s', async (t) => {

@@ -218,5 +218,6 @@ export async function setOrderResolutionCitation(
   const order = await lockDraftOrder(tx, orderId)
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
   const changes = {resolutionId: cited?.id ?? null, resolutionCited: cited?.words ?? null}
-  await orders.change(tx, order, changes, 'resolution-cited')
+  const choice = changes.resolutionId !== order.resolutionId && {isCitationChosen: 1}
+  await orders.change(tx, order, {...changes, ...choice}, 'resolution-cited')
 }

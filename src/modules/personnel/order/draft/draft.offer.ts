@@ -6,14 +6,16 @@ import {pluckIds} from '#lib'
 import type {AgendaProposalKind} from '#services/agenda-offers'
 import {formatDay, fullName} from '#thai'
 import {countOrderPeople} from '../order.store.ts'
+import {unissuedOrderStates} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
+import {loadOrderTable} from './draft.table.ts'
 
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
 
 /**
  * Lets HR propose a personnel order that is not yet issued as a committee agenda item. The item's text says what the
- * order does and to how many people. Their names appear only in the item's list of people concerned.
+ * order does and to how many people. Its table names them with their positions, and has no pay.
  */
 export const orderAgendaProposalKind: AgendaProposalKind = {
   label: 'order.offered',
@@ -35,6 +37,11 @@ export const orderAgendaProposalKind: AgendaProposalKind = {
     })
   },
   concerned: peopleInOrder,
+  async annex(db, id) {
+    const order = await rowById(db, 'personnelOrder', id)
+    return order && unissuedOrderStates.includes(order.state) ? loadOrderTable(db, order) : null
+  },
+  concernedDependsOn: ['Official', 'Unit'],
   isAbandoned: async (db, id) =>
     ['discarded', 'cancelled'].includes((await rowById(db, 'personnelOrder', id))?.state ?? ''),
   sharesFiles: true,
@@ -46,7 +53,7 @@ function ordersToOffer(db: Reader, ability: Ability, which: {ids: string[]} | {m
     .selectFrom('personnelOrder')
     .selectAll()
     .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
-    .where('state', 'in', ['draft', 'proposed', 'approved'])
+    .where('state', 'in', unissuedOrderStates)
     .where('origin', '=', 'own')
     .orderBy('id', 'desc')
   return 'ids' in which ? query.where('id', 'in', ['', ...which.ids]).execute() : query.limit(which.most).execute()

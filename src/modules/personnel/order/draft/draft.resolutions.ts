@@ -1,6 +1,7 @@
 // The committee resolutions that a new order can cite. The committee module supplies them, if it is enabled.
 import type {Caller, Deps, Reader} from '#core'
 import type {Message} from '#lib'
+import type {AgendaAnnex} from '#services/agenda-offers'
 import type {Day} from '#thai'
 import type {OrderTable} from '../tables.ts'
 
@@ -17,6 +18,19 @@ export type ResolutionForOrder = {
 /** Selects the resolution with this `id`, and those that concern this official. */
 export type ResolutionsForOrderFilter = {id: string | null; officialId: string | null}
 
+/**
+ * What one meeting did with a draft order. The outcome is `doubtful` if a resolution was carried, but its wording may
+ * refuse, limit or defer the order. `rows` is the table that the meeting saw.
+ */
+export type OrderHearing = {
+  orderId: string
+  committeeId: string
+  meeting: {committee: string; number: number; year: number}
+  outcome: 'approved' | 'doubtful' | 'refused' | 'deferred' | 'noted'
+  resolutionId: string | null
+  rows: AgendaAnnex['rows']
+}
+
 type Reading = Pick<Caller, 'ability' | 'actor'> & {db: Reader; today: Day}
 
 declare module '#core' {
@@ -25,6 +39,8 @@ declare module '#core' {
     resolutionsForOrder?(reading: Reading, filter: ResolutionsForOrderFilter): Promise<ResolutionForOrder[]>
     /** Returns the current citations of those resolutions that stand, by their IDs. Checks no permission. */
     citeResolutions?(db: Reader, ids: string[]): Promise<ReadonlyMap<string, string>>
+    /** Lists the hearings of these orders, and those that passed these resolutions, oldest first. Checks no permission. */
+    listOrderHearings?(db: Reader, orderIds: string[], resolutionIds: string[]): Promise<OrderHearing[]>
   }
 }
 
@@ -36,6 +52,9 @@ export async function listResolutionsForOrder({modules}: Deps, reading: Reading,
 /** Returns the current citations by the resolutions' IDs, or undefined if no module has resolutions. */
 export const citeResolutions = async ({modules}: Deps, db: Reader, ids: string[]) =>
   modules.find((module) => module.citeResolutions)?.citeResolutions?.(db, ids)
+
+export const listOrderHearings = async ({modules}: Deps, db: Reader, orderIds: string[], resolutionIds: string[]) =>
+  modules.find((module) => module.listOrderHearings)?.listOrderHearings?.(db, orderIds, resolutionIds)
 
 /** Says how the resolution that a submitted order cites has changed since the submission. */
 export async function listCitationChanges(deps: Deps, db: Reader, order: OrderTable): Promise<Message[]> {

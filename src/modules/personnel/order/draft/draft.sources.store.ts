@@ -1,4 +1,5 @@
 import type {Reader} from '#core'
+import {unissuedOrderStates} from '../order.ts'
 
 /** Lists the entries of the drafts that HR words itself. A recorded order says what its paper says. */
 export const listOwnDraftLines = (db: Reader) =>
@@ -11,10 +12,10 @@ export const listOwnDraftLines = (db: Reader) =>
     .where('draft.salaryRoundId', 'is', null)
     .execute()
 
-export const listDraftsCitingResolution = (db: Reader) =>
+export const listUnissuedOwnOrders = (db: Reader) =>
   db
     .selectFrom('personnelOrder')
     .selectAll()
-    .where('state', '=', 'draft')
-    .where('resolutionId', 'is not', null)
+    .where('state', 'in', unissuedOrderStates)
+    .where((where) => where('origin', '=', 'own').or('resolutionId', 'is not', null))
     .execute()

@@ -1,10 +1,12 @@
 // Keeps a draft order equal to the records from which it was filled. A value that HR has changed by hand stays.
-import {type Deps, type Listener, loadRecordEvents, type RecordedEvent, rowById, type Tx} from '#core'
+import {type Deps, hasChangedFields, type Listener, loadRecordEvents, type RecordedEvent, rowById, type Tx} from '#core'
+import {pluckIds} from '#lib'
 import {fullName} from '#thai'
 import {orderLines, orders} from '../order.store.ts'
-import type {OrderLineTable} from '../tables.ts'
-import {citeResolutions} from './draft.resolutions.ts'
-import {listDraftsCitingResolution, listOwnDraftLines} from './draft.sources.store.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {citeResolutions, listOrderHearings, type OrderHearing} from './draft.resolutions.ts'
+import {serializeCommitteeReview} from './draft.review.ts'
+import {listOwnDraftLines, listUnissuedOwnOrders} from './draft.sources.store.ts'
 
 /** The fields of a position's events, each with the position's column and the entry's copy of it. */
 const positionCopies = [
@@ -67,31 +69,50 @@ export const followDraftSources: Listener = {
   },
 }
 
-/** Rewrites the citation of each draft order whose resolution has changed, and removes that of a withdrawn one. */
+/**
+ * Chooses the resolution that a draft cites. It is the latest one on the draft itself, if that approves it. A citation
+ * that HR chose stays for as long as its resolution stands, and one that HR removed stays away.
+ */
+function chooseCitation(draft: OrderTable, own: readonly OrderHearing[], citations: ReadonlyMap<string, string>) {
+  const {resolutionId: cited, isCitationChosen = null} = draft
+  const isChosen = isCitationChosen === 1 || (cited !== null && !own.some(({resolutionId}) => resolutionId === cited))
+  if (isChosen && (cited === null || citations.has(cited)))
+    return {resolutionId: cited, resolutionCited: citations.get(cited ?? '') ?? null, isCitationChosen}
+  const latest = own.findLast(({resolutionId}) => resolutionId !== null)
+  const resolutionId = latest?.outcome === 'approved' ? latest.resolutionId : null
+  return {resolutionId, resolutionCited: citations.get(resolutionId ?? '') ?? null, isCitationChosen: null}
+}
+
+/** Updates the citation of each draft, and what every order that is not issued yet knows of the committees' decisions. */
 export async function followCitedResolutions(tx: Tx, deps: Deps) {
-  const drafts = await listDraftsCitingResolution(tx.db)
-  if (drafts.length === 0) return
-  const citations = await citeResolutions(
-    deps,
-    tx.db,
-    drafts.flatMap(({resolutionId}) => resolutionId ?? []),
-  )
+  const unissued = await listUnissuedOwnOrders(tx.db)
+  if (unissued.length === 0) return
+  const listResolutionIds = (rows: {resolutionId: string | null}[]) => rows.flatMap((row) => row.resolutionId ?? [])
+  const hearings = await listOrderHearings(deps, tx.db, pluckIds(unissued), listResolutionIds(unissued))
+  const citations =
+    hearings && (await citeResolutions(deps, tx.db, ['', ...listResolutionIds([...unissued, ...hearings])]))
   if (!citations) return
-  for (const {id, resolutionId, resolutionCited} of drafts) {
-    const words = citations.get(resolutionId ?? '') ?? null
-    if (words === resolutionCited) continue
-    const changes = {resolutionId: words === null ? null : resolutionId, resolutionCited: words}
-    await orders.change(tx, await orders.locked(tx, id, null), changes, 'resolution-cited')
+  for (const order of unissued) {
+    const own = hearings.filter(({orderId}) => orderId === order.id)
+    const citation =
+      order.state === 'draft' ? chooseCitation(order, own, citations) : {resolutionId: order.resolutionId}
+    const cited = hearings.find(({resolutionId}) => resolutionId !== null && resolutionId === citation.resolutionId)
+    const changes = {...citation, committeeReview: serializeCommitteeReview(own, cited)}
+    if (!hasChangedFields(order, changes)) continue
+    const verb = hasChangedFields(order, citation) ? 'resolution-cited' : 'reviewed-by-committee'
+    await orders.change(tx, await orders.locked(tx, order.id, null), changes, verb)
   }
   await tx.flush()
 }
 
-const backToDraftEvents = ['personnel.order.returned', 'personnel.order.recalled']
+const citationEvents = ['drafted', 'resolution-cited', 'proposed', 'returned', 'recalled'].map(
+  (verb) => `personnel.order.${verb}`,
+)
 
-/** Updates the citation of an order that is a draft again. Its resolution may have changed while it was submitted. */
-export const followCitationOfReturnedOrder = (deps: Deps): Listener => ({
+/** Follows a citation that HR enters, and an order that is a draft again after its resolution may have changed. */
+export const followOrderCitations = (deps: Deps): Listener => ({
   hears: ['Order'],
   async listen(tx, events) {
-    if (events.some(({type}) => backToDraftEvents.includes(type))) await followCitedResolutions(tx, deps)
+    if (events.some(({type}) => citationEvents.includes(type))) await followCitedResolutions(tx, deps)
   },
 })

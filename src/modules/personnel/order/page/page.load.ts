@@ -11,9 +11,10 @@ import {listFileViewsForUser} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {formatSignerNote, loadSignerNotes} from '#services/signatures'
 import {buildNormalisedSearchText, type Lang} from '#thai'
-import {loadRecordPanels} from '#web'
+import {callout, loadRecordPanels} from '#web'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {getAnnexColumnsForAction} from '../annex/annex.ts'
+import {listCommitteeWarnings} from '../draft/draft.review.ts'
 import {findUndoingOrders} from '../effect/effect.replaced.store.ts'
 import {validateOrderBeforeIssue} from '../effect/effect.ts'
 import {orderShowsRestrictedPay, redactOrderPreamble} from '../hidden-pay.ts'
@@ -115,6 +116,7 @@ export async function loadOrderPage(
         ? buildCorrectAgainNotice(order, translator(lang))
         : null,
     differences: await buildOrderDifferencesNotice(deps, caller, order, lang),
+    committeeNotice: await buildCommitteeNotice(db, order, translator(lang)),
     roundAmendment: await buildSalaryAmendmentNotice(deps, ability, order, translator(lang)),
     signerChanges: await buildSignerChangesNotice(db, order, translator(lang)),
   }
@@ -129,6 +131,13 @@ export async function buildOrderDifferencesNotice(deps: Deps, {ability}: Caller,
   const state = (await mustIssueOrderAsSigned(deps.db, order)) ? 'signed' : 'unsigned'
   const action = state === 'signed' ? null : `${orderPath(order.id)}/update`
   return differencesNotice(found, {state, showsItems, action, version: order.version}, translator(lang))
+}
+
+export async function buildCommitteeNotice(db: Reader, order: OrderTable, t: Translate) {
+  const warnings = await listCommitteeWarnings(db, order)
+  if (warnings.length === 0) return null
+  const items = warnings.map(({key, values}) => ({text: t(key, values), href: null}))
+  return {...callout('attention', t('order.committee.title'), ''), items}
 }
 
 async function loadRejectionRemarks(

@@ -26,6 +26,7 @@ import {tryDecryptNationalId} from '../../official/official-row.ts'
 import {documentBodyToParagraphs} from '../../paragraphs.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {loadUnitLetterheads} from '../../unit/unit-directory.ts'
+import {listCommitteeWarnings} from '../draft/draft.review.ts'
 import {listOrdersSharingApproval} from '../folder.store.ts'
 import {
   buildIncreaseOrderContent,
@@ -169,6 +170,8 @@ async function laterWarnings(db: Reader, order: OrderTable, caller: Caller): Pro
     })
     return printed.includes(text) ? [] : markRestrictedPassage(each.officialId, text)
   })
+  const ofCommittee = (await listCommitteeWarnings(db, order)).map(({key, values}) => t(key, values))
+  warnings.unshift(...ofCommittee.filter((text) => !printed.includes(text)))
   if (warnings.length === 0) return []
   const model = {title: t('order.warningsHeading'), crumbs: [], back: orderPath(order.id), warnings}
   return [

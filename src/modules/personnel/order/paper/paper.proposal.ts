@@ -21,6 +21,7 @@ import type {PostingColumns} from '../../tables.ts'
 import {loadUnitLetterheads} from '../../unit/unit-directory.ts'
 import {describeGrantedAuthority, parseGrantedAuthority} from '../acting/acting.ts'
 import {listOrderRequestUnitIds} from '../concerned-units.store.ts'
+import {listCommitteeWarnings} from '../draft/draft.review.ts'
 import {listOrdersSharingApproval} from '../folder.store.ts'
 import {orderShowsRestrictedPay, redactPayInOrderMemo} from '../hidden-pay.ts'
 import {buildSalaryOrdersApprovalMemo} from '../increase/increase.proposal.ts'
@@ -110,11 +111,13 @@ const t = translator('th')
 
 /**
  * Summarises an order's warnings beside its request. Staff who only forward the request see this too, so it has no
- * amounts and is omitted for secret orders.
+ * amounts, and says of a secret order only that a committee's approval is lacking.
  */
 async function summariseWarnings(db: Reader, id: string, t: Translate): Promise<string | undefined> {
   const order = await orderById(db, id)
-  if (order?.secret !== 0 || order.terms) return undefined
+  const unapproved =
+    order && (await listCommitteeWarnings(db, order)).length > 0 ? t('order.committee.title') : undefined
+  if (order?.secret !== 0 || order.terms) return unapproved
   const lines = await listOrderLines(db, id)
   const count = (await listOrderLineWarnings(db, order, lines)).length
   const isLimited = lines
@@ -123,6 +126,7 @@ async function summariseWarnings(db: Reader, id: string, t: Translate): Promise<
   const omitsLimits = isLimited && (await findSubmittedOrderRequest(db, order))?.isLegacy
   return (
     joinOrderPhrases(
+      unapproved,
       count > 0 ? t('order.warnings', {count}) : null,
       omitsLimits ? t('order.limitsNotPrinted') : null,
     ) || undefined
@@ -165,6 +169,7 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const warningsNow = (await listOrderLineWarnings(db, order, lines)).map((each) =>
     t('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: formatOrderLineWarning(each, t)}),
   )
+  warningsNow.unshift(...(await listCommitteeWarnings(db, order)).map(({key, values}) => t(key, values)))
   // `say` saves the warnings with the approval request, because they depend on other personnel files that can change.
   const warnings = linesToBlocks(say('warnings', warningsNow.join('\n')))
   const files = await officialsByIds(db, ids)
