@@ -11,7 +11,9 @@ function setUpBar() {
   const ticked = new Set(stored?.key === key ? stored.ids : [])
   const count = bar.querySelector('.tick-count')
   const others = Object.assign(document.createElement('input'), {type: 'hidden', name: 'ids'})
-  bar.append(others)
+  others.setAttribute('form', 'ticks')
+  // The ticks of other pages were made first, and are sent first.
+  document.querySelector('.has-ticks').prepend(others)
 
   const pageBox = Object.assign(document.createElement('input'), {type: 'checkbox', className: 'form-check-input'})
   pageBox.setAttribute('aria-label', bar.dataset.tickPage)

@@ -7,7 +7,8 @@ import {newId} from '#lib'
 import {leftServiceStatus, tryDecryptNationalId} from '#modules/personnel'
 import {createComparisonUploadHandler} from '#modules/personnel/liaison/comparison.actions.ts'
 import {listOfficialsToCompare, selectDifferences} from '#modules/personnel/liaison/comparison.store.ts'
-import {decideDifferences, markOrdersEnteredExternally} from '#modules/personnel/liaison/difference.actions.ts'
+import {decideDifferences} from '#modules/personnel/liaison/difference.actions.ts'
+import {listLinesForExternalEntry, toggleExternalEntryMarks} from '#modules/personnel/liaison/keying.actions.ts'
 import {listOrdersAwaitingDataEntry} from '#modules/personnel/liaison/keying.store.ts'
 import {answerCommissionLetter, saveCommissionLetter} from '#modules/personnel/liaison/letter.actions.ts'
 import {parseTableFile} from '#services/imports'
@@ -44,8 +45,8 @@ export async function seedCivilServiceLiaisonRecords(deps: Deps, caller: Caller)
     await intake.take(tx, {id, name: text.liaison.exportFile, again: false}, table)
     const first = await selectDifferences(tx.db, tx.ability, {comparisonId: id, state: 'open'}).executeTakeFirst()
     if (first) await decideDifferences(tx, deps.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
-    const older = (await listOrdersAwaitingDataEntry(tx.db, tx.ability)).slice(0, -3).map((order) => order.id)
-    if (older.length > 0) await markOrdersEnteredExternally(tx, {ids: older})
+    const older = (await listOrdersAwaitingDataEntry(tx.db, tx.ability)).slice(0, -3)
+    await toggleExternalEntryMarks(tx, await listLinesForExternalEntry(tx.db, older, 'toKey'), 'toKey')
     const letter = (number: string, title: string, days: number) =>
       saveCommissionLetter(tx, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30), files: [], version: 0})
     const answered = await letter(text.liaison.survey.number, text.liaison.survey.title, 200)

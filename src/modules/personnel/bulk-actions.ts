@@ -1,4 +1,5 @@
 import type {BulkAction} from '#services/lists'
+import {markOrdersEntered} from './liaison/keying.bulk.ts'
 import {draftOrderForOfficials} from './order/draft/draft.bulk.ts'
 
-export const bulkActions: BulkAction[] = [draftOrderForOfficials]
+export const bulkActions: BulkAction[] = [markOrdersEntered, draftOrderForOfficials]

@@ -5,6 +5,7 @@ import {leaveList} from './leave/leave.list.ts'
 import {leaveTotalList} from './leave/totals.list.ts'
 import {leaveYearList} from './leave/year.list.ts'
 import {comparisonList} from './liaison/comparison.list.ts'
+import {keyingList} from './liaison/keying.list.ts'
 import {commissionLetterList} from './liaison/letter.list.ts'
 import {eligibilityList} from './movement/eligibility.list.ts'
 import {movementList} from './movement/movement.list.ts'
@@ -37,4 +38,5 @@ export const lists: List[] = [
   certificateList,
   commissionLetterList,
   comparisonList,
+  keyingList,
 ]

@@ -64,6 +64,7 @@ export async function buildBulkActionPage(
   return {
     ...page,
     form: {...form, list: form.list.filter(({name}) => !ofRows.has(name))},
+    verb: t(outcomes.length > 0 ? 'bulk.previewAgain' : 'bulk.preview'),
     heading: t('bulk.selected', {count: rows.length}),
     items,
     rowFieldLabels: items[0]?.fields.map(({label}) => label) ?? [],

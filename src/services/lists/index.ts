@@ -40,6 +40,7 @@ export {buildListRequest, openListView, pickColumns, readPages} from './list-vie
 export {pageByOffset} from './offset-pages.ts'
 export {resolvePeriodEnd} from './periods.ts'
 export {readyReportPath, reportsPath, savedViewPath, savedViews, saveViewPath} from './saved-view.ts'
+export {markSecretTitle} from './secrets.ts'
 export {readListSelection} from './selection-totals.ts'
 export {exportSheetFile, sendSpreadsheetExport} from './send-sheet.ts'
 export {

@@ -350,7 +350,8 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /duties/(items|items/export.xlsx|late/export.xlsx) /audit/quality/improvements/export.xlsx
     /duties/privacy /indicators(/export.xlsx)? /integrity/(clocks|own) /meetings/offers /mandates(/export.xlsx)? /personnel/leave
     /personnel/(correction-requests|officials/duplicates|officials/probations/unstarted|salary-rounds/amendments)
-    /personnel/liaison(/keying|/keying/differences)? /resolutions/tasks(/export.xlsx)?`),
+    /personnel/liaison(/keying|/keying/differences|/keying/orders/:id/export.xlsx)?
+    /resolutions/tasks(/export.xlsx)?`),
   'An index of records of all years, each under the name by which it is found today.': anyOf(`
     /audit/(charter|findings/rounds|long-term-plans|matrix-library|plans|procedures) /audit/quality/(assessments|assessors)
     /audit/findings/recoveries(/export.xlsx)? /audit/training(/export.xlsx)?

@@ -1,6 +1,6 @@
 // Resolves differences between the register and DPIS or SEIS: either the personnel file is corrected, or the register's
-// value is marked for manual entry in the other system. Also tracks the manual entry of orders.
-import {insertMany, type Reader, type Tx, translator} from '#core'
+// value is marked for manual entry in the other system.
+import {type Tx, translator} from '#core'
 import {
   conflict,
   decryptFieldText,
@@ -9,7 +9,6 @@ import {
   type Keys,
   orNotFound,
   type Problem,
-  pluckIds,
   Refusal,
   readJson,
 } from '#lib'
@@ -29,16 +28,12 @@ import {
 import {findVisibleOfficial, lockVisibleOfficial} from '../official/official-file.store.ts'
 import {atWorkStatus, leftServiceStatus} from '../official/official-status.ts'
 import {unusualConfirmationField} from '../official/unusual.ts'
-import {listOrderLines, orders} from '../order/order.store.ts'
-import {grantsMandate} from '../order/order.ts'
-import type {OrderLineTable, OrderTable} from '../order/tables.ts'
 import {loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'
 import {differenceEncryptionPurpose} from './comparison.actions.ts'
 import {type DifferenceFilter, selectDifferences, updateDifferenceStates} from './comparison.store.ts'
 import {type ComparedValues, isComparedField, matchesExternalValue, readComparedRegisterValue} from './comparison.ts'
-import {deleteExternalEntryMarks, listOrdersAwaitingDataEntry, selectExternalEntryMarks} from './keying.store.ts'
 import {comparisons} from './liaison.ts'
-import type {ComparisonDifference, OrderLineDataEntryReceipt} from './tables.ts'
+import type {ComparisonDifference} from './tables.ts'
 
 type Decision = {
   right: 'ours' | 'theirs'
@@ -226,68 +221,4 @@ async function correctOfficialFromExport(
   if (since === null) return
   const corrected = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, row.id))
   await recordNameChanges(tx, [{row, values: corrected}], since)
-}
-
-/**
- * A line of a personnel order that HR must retype into a central HR system (DPIS or SEIS). `line` is null if the line
- * was retyped there earlier and must now be removed there.
- */
-type LineToEnter = {id: string; officialId: string; line: OrderLineTable | null; tick: OrderLineDataEntryReceipt | null}
-
-export async function listOrderLinesForExternalEntry(
-  db: Reader,
-  order: OrderTable,
-): Promise<Record<'toKey' | 'keyed', LineToEnter[]>> {
-  const ticks = new Map((await selectExternalEntryMarks(db, order.id)).map((tick) => [tick.id, tick]))
-  const lines = (await listOrderLines(db, order.id)).filter(
-    ({id, action}) => !grantsMandate(action) && (order.state === 'applied' || ticks.get(id)?.stale === 0),
-  )
-  const currentLineIds = new Set(pluckIds(lines))
-  const all: LineToEnter[] = [
-    ...lines.map((line) => ({id: line.id, officialId: line.officialId, line, tick: ticks.get(line.id) ?? null})),
-    ...[...ticks.values()].flatMap((tick) => (currentLineIds.has(tick.id) ? [] : {...tick, line: null, tick})),
-  ]
-  return {toKey: all.filter(({tick}) => tick?.stale !== 0), keyed: all.filter(({tick}) => tick?.stale === 0)}
-}
-
-/**
- * Marks an order's lines as entered in the external personnel system (DPIS or SEIS). If `from` is 'keyed', removes the
- * mark instead. `ticks` selects the lines, and defaults to all of them.
- * @returns the number of lines changed
- */
-export async function toggleOrderLinesEnteredExternally(
-  tx: Tx,
-  id: string,
-  from: 'toKey' | 'keyed',
-  ticks?: RowSelection,
-): Promise<number> {
-  const order = await orders.lockForUpdate(tx, id, 'draft', null)
-  const listed = (await listOrderLinesForExternalEntry(tx.db, order))[from]
-  const rows = ticks ? requireSelectedRows(listed, ticks) : listed
-  if (rows.length === 0) throw conflict('list.tickChanged')
-  await deleteExternalEntryMarks(
-    tx.db,
-    rows.flatMap(({tick}) => tick?.id ?? []),
-  )
-  const tick = {orderId: id, stale: 0, keyedOn: tx.today, keyedByName: tx.actor.name}
-  const keyed = from === 'toKey' ? rows.filter(({line}) => line !== null) : []
-  await insertMany(
-    tx.db,
-    'keyedLine',
-    keyed.map(({id, officialId}) => ({id, officialId, ...tick})),
-  )
-  orders.tell(tx, order, from === 'toKey' ? 'keyed' : 'unkeyed', {after: {lines: rows.length}})
-  return rows.length
-}
-
-/**
- * Marks all entries of the selected orders as entered in DPIS or SEIS.
- * @returns the number of entries marked
- * @throws Refusal `conflict`
- */
-export async function markOrdersEnteredExternally(tx: Tx, ticks: RowSelection): Promise<number> {
-  let count = 0
-  for (const {id} of requireSelectedRows(await listOrdersAwaitingDataEntry(tx.db, tx.ability), ticks))
-    count += await toggleOrderLinesEnteredExternally(tx, id, 'toKey')
-  return count
 }

@@ -3,7 +3,8 @@
 
 import {type Action, can, canSome, type Deps, type Subject, type Translate} from '#core'
 import {notFound} from '#lib'
-import {formatDay, fullName} from '#thai'
+import {sendSpreadsheetExport, serveList} from '#services/lists'
+import {fullName} from '#thai'
 import {
   buildCheckboxListPage,
   bulkSelectionFields,
@@ -30,14 +31,16 @@ import type {OrderLineTable} from '../order/tables.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {countDifferences, loadComparedSystemNames, selectDifferences} from './comparison.store.ts'
 import {isComparedField, readComparedRegisterValue} from './comparison.ts'
-import {
-  listOrderLinesForExternalEntry,
-  markOrdersEnteredExternally,
-  toggleDifferencesEnteredExternally,
-  toggleOrderLinesEnteredExternally,
-} from './difference.actions.ts'
+import {toggleDifferencesEnteredExternally} from './difference.actions.ts'
 import {buildComparisonDifferenceRow, formatNameAndDateByline, type LiaisonDisplayContext} from './difference.page.ts'
-import {countOrdersAwaitingDataEntry, selectExternallyEnteredOrders} from './keying.store.ts'
+import {
+  type KeyingView,
+  keyingViews,
+  listLinesForExternalEntry,
+  toggleOrderLinesEnteredExternally,
+} from './keying.actions.ts'
+import {keyingList} from './keying.list.ts'
+import {buildKeyingSheet} from './keying.sheet.ts'
 import {
   differencesExternalEntryPath,
   externalEntryPath,
@@ -46,12 +49,11 @@ import {
   orderExternalEntryPath,
 } from './liaison.ts'
 
-const views = ['toKey', 'keyed'] as const
-type View = (typeof views)[number]
-const viewOf = (ctx: Ctx): View => readFilters(parseQueryParams(ctx), {view: choiceFilter(views)}).view ?? 'toKey'
+const viewOf = (ctx: Ctx): KeyingView =>
+  readFilters(parseQueryParams(ctx), {view: choiceFilter(keyingViews)}).view ?? 'toKey'
 
 export function externalEntryRoutes(router: Routes, deps: Deps): void {
-  const form = formGroup<View>(router, deps, {messages: 'liaison.keying'})
+  const form = formGroup<KeyingView>(router, deps, {messages: 'liaison.keying'})
   const list = <S extends Subject>(path: string, action: Action<S>, subject: S) => ({
     path,
     load(ctx: Ctx) {
@@ -61,13 +63,13 @@ export function externalEntryRoutes(router: Routes, deps: Deps): void {
     fields: bulkSelectionFields,
     view: 'ticks',
     check: validateRowSelection,
-    redirect: (_: unknown, view: View, ctx: Ctx) => `${path.replace(':id', String(ctx.params.id))}?view=${view}`,
-    flash: (count: unknown, view: View) => ({key: `liaison.keying.said.${view}`, values: {count: Number(count)}}),
+    redirect: (_: unknown, view: KeyingView, ctx: Ctx) => `${path.replace(':id', String(ctx.params.id))}?view=${view}`,
+    flash: (count: unknown, view: KeyingView) => ({key: `liaison.keying.said.${view}`, values: {count: Number(count)}}),
   })
-  form('orders', {
-    ...list(externalEntryPath, 'draft', 'Order'),
-    model: (_, shown, ctx) => ordersPage(ctx, deps, shown),
-    run: (tx, _, input) => markOrdersEnteredExternally(tx, toRowSelection(input)),
+  serveList(router, deps, keyingList)
+  router.get(`${orderExternalEntryPath(':id')}/export.xlsx`, async (ctx) => {
+    const lines = {order: await requireOrder(ctx, deps), view: viewOf(ctx)}
+    await sendSpreadsheetExport(ctx, deps, await buildKeyingSheet(deps, ctx.state.caller, lines, translatorFor(ctx)))
   })
   form('lines', {
     ...list(orderExternalEntryPath(':id'), 'draft', 'Order'),
@@ -83,7 +85,7 @@ export function externalEntryRoutes(router: Routes, deps: Deps): void {
 
 function listPlace(ctx: Ctx, path: string, total: number, t: Translate) {
   const view = viewOf(ctx)
-  const tabs = views.map((each) => ({
+  const tabs = keyingViews.map((each) => ({
     label: t(`comparison.state.${each}`),
     href: `${path}?view=${each}`,
     current: each === view,
@@ -102,36 +104,12 @@ function inSection(ctx: Ctx, path: string, total: number, t: Translate) {
   return {...section, ...place, tabs: [{label: tabsLabel, tabs}, ...place.tabs]}
 }
 
-async function ordersPage(ctx: Ctx, deps: Deps, shown: FormViewContext) {
+/** @throws Refusal not-found */
+async function requireOrder(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const t = translatorFor(ctx)
-  const before = readPageOffset(ctx)
-  const view = viewOf(ctx)
-  const open = view === 'toKey' ? await countOrdersAwaitingDataEntry(deps.db, ability) : null
-  const rows =
-    (await open?.loadPage(before, checkboxListPageSize + 1)) ??
-    (await selectExternallyEnteredOrders(deps.db, ability)
-      .limit(checkboxListPageSize + 1)
-      .offset(before)
-      .execute())
-  const place = {
-    ...inSection(ctx, externalEntryPath, open?.count ?? 0, t),
-    lead: t('liaison.keying.ordersLead'),
-    heads: ['order.one', 'liaison.keying.kind', 'liaison.keying.effectiveOn'],
-  }
-  const reinstatements = await findReinstatementIds(deps.db, rows)
-  const items = rows.map((order) => ({
-    id: order.id,
-    name: order.subject,
-    href: `${orderExternalEntryPath(order.id)}?view=${view}`,
-    under: `${order.issuer} ${formatOrderNumber(order) ?? ''}`,
-    cells: [
-      formatOrderKind(order.kind, reinstatements.has(order.id), t) +
-        (order.state === 'cancelled' ? ` · ${t('order.state.cancelled')}` : ''),
-      formatDay(order.effectiveOn, ctx.state.lang, 'short'),
-    ],
-  }))
-  return buildCheckboxListPage(place, items, before, shown, t)
+  const order = await orders.one(deps.db, ability, String(ctx.params.id))
+  if (!order || !can(ability, 'draft', 'Order', order)) throw notFound()
+  return order
 }
 
 const lineText = (
@@ -159,9 +137,8 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: FormViewContext) {
   const t = translatorFor(ctx)
   const before = readPageOffset(ctx)
   const view = viewOf(ctx)
-  const order = await orders.one(deps.db, ability, String(ctx.params.id))
-  if (!order || !can(ability, 'draft', 'Order', order)) throw notFound()
-  const all = (await listOrderLinesForExternalEntry(deps.db, order))[view]
+  const order = await requireOrder(ctx, deps)
+  const all = (await listLinesForExternalEntry(deps.db, [order], view))[0]?.lines ?? []
   const rows = all.slice(before, before + checkboxListPageSize + 1)
   const people = await officialsByIds(
     deps.db,
@@ -173,6 +150,8 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: FormViewContext) {
   const place = {
     ...listPlace(ctx, orderExternalEntryPath(order.id), all.length, t),
     title: t('liaison.keying.title', {number}),
+    export:
+      all.length > 0 ? {href: `${orderExternalEntryPath(order.id)}/export.xlsx?view=${view}`, count: all.length} : null,
     crumbs: [
       {...liaisonCrumb(t), href: externalEntryPath},
       {label: number ? `${subject} (${number})` : subject, href: orderPath(order.id)},

@@ -7,13 +7,17 @@ import {
   cachedQuery,
   type Database,
   inBatches,
+  lockRow,
   preventIndexUse,
   type Reader,
+  readInBatches,
   runQueryWithCache,
   type SqlCondition,
+  type Tx,
   visible,
   type Writer,
 } from '#core'
+import {orders} from '../order/order.store.ts'
 import {grantsMandate, orderActions} from '../order/order.ts'
 import type {} from './tables.ts'
 
@@ -82,8 +86,23 @@ export const selectExternallyEnteredOrders = (db: Reader, ability: Ability) =>
     .orderBy('effectiveOn', 'desc')
     .orderBy('id')
 
-export const selectExternalEntryMarks = (db: Reader, orderId: string) =>
-  db.selectFrom('keyedLine').selectAll().where('orderId', '=', orderId).execute()
+/** Loads the entries of these orders and their marks, both by the order's ID. */
+export async function loadLinesAndMarks(db: Reader, orderIds: string[]) {
+  const lines = await readInBatches(orderIds, (batch) =>
+    db.selectFrom('personnelOrderLine').selectAll().where('orderId', 'in', batch).orderBy('orderId').orderBy('place'),
+  )
+  const marks = await readInBatches(orderIds, (batch) =>
+    db.selectFrom('keyedLine').selectAll().where('orderId', 'in', batch).orderBy('id'),
+  )
+  return {lines: Map.groupBy(lines, ({orderId}) => orderId), marks: Map.groupBy(marks, ({orderId}) => orderId)}
+}
+
+/** Loads those of the orders that the user may read, and locks them inside a transaction. */
+export const loadReadableOrders = (db: Reader, tx: Tx | null, ability: Ability, ids: string[]) =>
+  readInBatches(ids, (batch) => {
+    const query = orders.all(db, ability).where('id', 'in', batch)
+    return tx ? lockRow(tx.db, query) : query
+  })
 
 export const deleteExternalEntryMarks = (db: Writer, ids: string[]) =>
   inBatches(ids, (batch) => db.deleteFrom('keyedLine').where('id', 'in', batch).execute())

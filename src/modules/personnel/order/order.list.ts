@@ -200,6 +200,7 @@ export const orderList = defineList<ListedOrder>({
       },
       withDetails: (rows, columnNames) => withDetails(db, ability, rows, columnNames),
       href: ({id}) => orderPath(id),
+      ticks: {kind: 'Order'},
       isSecretRow: ({secret}) => secret === 1,
       search: {hint: 'order.search', isOwn: true},
       filters: () => loadFilters(request, filter),

@@ -1,5 +1,9 @@
 import test from 'ava'
+import {downloadBytes} from '../../../support/formats/pdf.ts'
+import {parseSheet} from '../../../support/formats/sheet.ts'
 import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
+import {fakeNationalId} from '../../../support/modules/personnel/personnel-file.ts'
+import {openBulkAction} from '../../../support/pages/bulk-action.ts'
 
 const keying = '/personnel/liaison/keying'
 const letters = '/personnel/liaison/letters'
@@ -25,13 +29,37 @@ test('an order is listed for entry in the national personnel system (DPIS) when 
   t.is((await send(`${at}/correction/lines/${line.id}/change`, {toSalary: '26,500', reason: 'พิมพ์ผิด'})).status, 303)
   const [again] = (await page(href)).items
   t.regex(`${again.under} ${again.cells[1].text}`, /คำสั่งมีการเปลี่ยนแปลง.*26,500/)
-  await hr.post(keying, {ids: id})
+  t.is((await (await openBulkAction(hr, `${keying}/selection`, [id])).confirm()).status, 303)
   t.deepEqual((await page(keying)).items, [])
 
   await enforce((await record({kind: 'cancel', number: '79', correctsOrderId: id})).location?.split('?')[0] ?? '')
   t.regex((await page(href)).items[0].cells[1].text, /ยกเลิกรายการที่เคยบันทึก/)
-  await hr.post(keying, {all: 'yes', total: '1'})
+  t.is(
+    (await (await openBulkAction(hr, `${keying}/selection`, {list: keying})).confirm()).location?.split('?')[0],
+    keying,
+  )
   t.deepEqual((await page(keying)).items, [])
+})
+
+test('of all ticked orders, only those with entries that are waiting are marked as entered', async (t) => {
+  const {hr, page, inForce, draft} = await setUpPersonnelOrderOffice(t)
+  await inForce({}, {toSalary: '26,000'})
+  await draft({number: '78', effectiveOn: '12/1/2570'}, {toSalary: '27,000'})
+  const open = () => openBulkAction(hr, `${keying}/selection`, {list: '/personnel/orders'})
+  const previewed = await open()
+  t.regex(previewed.rows.join('|'), /78\/2570.*ยังไม่มีผล.*\|.*77\/2570.*บันทึกแล้ว 1 รายการ/)
+  t.is((await previewed.confirm()).status, 303)
+  t.deepEqual((await page(keying)).items, [])
+  t.false((await open()).canConfirm)
+})
+
+test('the entries to key in are exported with a column for each value that the order sets', async (t) => {
+  const {hr, page, inForce} = await setUpPersonnelOrderOffice(t)
+  await inForce({kind: 'promote'}, {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '26,000.50'})
+  const {href} = (await page((await page(keying)).items[0].href)).export
+  const [headings, row] = (await parseSheet(await downloadBytes(hr, href))).rows
+  t.is(headings?.length, 9)
+  t.like(row, {0: fakeNationalId(1), 1: 'นายสมชาย ใจดี', 5: '77/2570', 7: 'ชำนาญการพิเศษ', 8: 26_000.5})
 })
 
 test('a letter from the Office of the Civil Service Commission stays in HR’s task list until it is answered', async (t) => {

@@ -135,7 +135,7 @@ export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof 
       ]
       return {
         id: line.officialId,
-        change: describeOrderLine(line, directory, t),
+        change: t('order.bulk.change', {what: describeOrderLine(line, directory, t), day: input.effectiveOn}),
         warnings: translateAll(warnings, t),
         refusals: translateAll(refusals, t),
       }
