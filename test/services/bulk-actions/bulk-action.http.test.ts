@@ -48,6 +48,10 @@ test('the preview writes nothing, and the confirmation writes the accepted rows 
   const previewed = await opened.preview(promotion)
   t.regex(previewed.text, /จะบันทึก 2 รายการ.*อีก 1 รายการจะไม่ถูกบันทึก/)
   t.regex(previewed.rows[1] ?? '', /สมปอง.*ไม่บันทึก:/)
+  t.deepEqual(
+    previewed.rows.map((row) => row.includes('ไม่ครบเวลาขั้นต่ำ')),
+    [true, false, false],
+  )
   t.deepEqual(await listLines(), [])
   const saved = await previewed.confirm()
   t.regex(saved.location ?? '', /^\/personnel\/orders\/\w{26}/)

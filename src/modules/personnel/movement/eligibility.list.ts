@@ -158,6 +158,7 @@ export const eligibilityList = defineList<Row>({
         'order',
       ],
       href: ({id}) => officialPath(id),
+      ticks: {kind: 'Official', suggested: {orderKind: 'promote'}},
       search: {},
       filters: () => [{name: 'by', label: 'eligibility.by', kind: 'date', blank: 'entry.moment.today'}],
       notes: [

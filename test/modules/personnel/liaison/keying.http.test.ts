@@ -57,7 +57,7 @@ test('the entries to key in are exported with a column for each value that the o
   const {hr, page, inForce} = await setUpPersonnelOrderOffice(t)
   await inForce({kind: 'promote'}, {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '26,000.50'})
   const {href} = (await page((await page(keying)).items[0].href)).export
-  const [headings, row] = (await parseSheet(await downloadBytes(hr, href))).rows
+  const [headings, row] = (await parseSheet(await downloadBytes(hr, href))).rows.map(({cells}) => cells)
   t.is(headings?.length, 9)
   t.like(row, {0: fakeNationalId(1), 1: 'นายสมชาย ใจดี', 5: '77/2570', 7: 'ชำนาญการพิเศษ', 8: 26_000.5})
 })

@@ -1,10 +1,14 @@
 // Drafts one order for the officials who are ticked in a list.
 import {can, canSome, type Translate} from '#core'
-import {forbidden, type Message, newId} from '#lib'
+import {forbidden, type Message, newId, pluckIds} from '#lib'
 import {type BulkContext, defineBulkAction} from '#services/lists'
+import type {Day} from '#thai'
 import {type Field, field, type Input} from '#web'
+import {loadCivilServantCareers} from '../../movement/eligibility.store.ts'
+import {createEligibilityFinder, promotionTimeRuleId} from '../../movement/eligibility.ts'
 import {onOfficials, type SelectedOfficial} from '../../official/official.bulk.ts'
-import {levelRank, levelsByPositionType} from '../../position/position-level.ts'
+import {nextLevelOf} from '../../position/position-level.ts'
+import {loadPersonnelRuleParameters} from '../../probation/probation.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {type AnnexField, getAnnexColumnsForAction} from '../annex/annex.ts'
 import {
@@ -59,9 +63,6 @@ const rowFields = {toPositionNumber, toSalary, contractNumber: contractRenewalLi
 const pickFieldsOfKind = <T extends object>(kind: unknown, values: T) =>
   Object.fromEntries(Object.entries(values).filter(([name]) => hasColumn(kind, name))) as Partial<T>
 
-const nextPositionLevel = ({positionType: type, positionLevel: level}: SelectedOfficial) =>
-  (type && level && levelsByPositionType[type][levelRank(type, level) + 1]) ?? null
-
 type Entered = Partial<Input<typeof sharedLineFields & typeof rowFields>>
 
 function buildLineInput(kind: OrderAction, official: SelectedOfficial, entered: Entered): OrderLineInput {
@@ -69,10 +70,20 @@ function buildLineInput(kind: OrderAction, official: SelectedOfficial, entered: 
   const line = {...blankOrderLine(official.id), ...values}
   if (kind === 'renew') return buildRenewalOrderLine({...line, untilOn: line.untilOn ?? '', contractNumber})
   const isNextLevel = kind === 'promote' && line.toPositionLevel === null && line.toPositionType === null
-  return isNextLevel ? {...line, toPositionLevel: nextPositionLevel(official)} : line
+  return isNextLevel ? {...line, toPositionLevel: nextLevelOf(official)} : line
 }
 
 const translateAll = (messages: readonly Message[], t: Translate) => messages.map(({key, values}) => t(key, values))
+
+/** Finds the officials who have not served long enough in their level on the day of a promotion. */
+async function findEarlyPromotions({deps, db, today}: BulkContext, day: Day): Promise<Set<string>> {
+  const findEligibility = createEligibilityFinder(
+    await loadPersonnelRuleParameters({...deps, db}, promotionTimeRuleId),
+    day,
+  )
+  const careers = await loadCivilServantCareers(db, today, day)
+  return new Set(pluckIds(careers.filter((career) => findEligibility(career)?.state === 'not-yet')))
+}
 
 async function requireProvince({db, ability}: BulkContext) {
   const province = await findProvinceForDraftingOrders(db, ability)
@@ -115,12 +126,8 @@ export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof 
     const order = {kind, effectiveOn: input.effectiveOn, ...unsaved, ...absent} as OrderTable
     const inputs = officials.map((row) => buildLineInput(kind, row, {...input, ...rowInputOf(row.id)}))
     const planned = await planOrderLines(context, order, [], inputs)
-    const pending = await findPendingOrdersByOfficial(
-      db,
-      ability,
-      officials.map(({id}) => id),
-      [kind],
-    )
+    const pending = await findPendingOrdersByOfficial(db, ability, pluckIds(officials), [kind])
+    const early = kind === 'promote' ? await findEarlyPromotions(context, input.effectiveOn) : null
     const directory = await unitDirectory(db)
     const outcomes = planned.map(({line, fieldProblems, problems, warning}, at) => {
       const refusals = [
@@ -131,6 +138,7 @@ export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof 
       ]
       const warnings = [
         ...(pending.has(line.officialId) ? [{key: 'order.bulk.pending'}] : []),
+        ...(early?.has(line.officialId) ? [{key: 'order.bulk.early'}] : []),
         ...(warning?.messages ?? []),
       ]
       return {
