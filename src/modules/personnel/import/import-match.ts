@@ -1,7 +1,7 @@
 // Matches each workbook row to an official whom the importing user may see, and checks the row against that official's
 // personnel file.
 import {type Ability, can, inBatches, type Reader, yieldToEventLoop} from '#core'
-import type {Keys, Message} from '#lib'
+import {type Keys, type Message, pluckIds} from '#lib'
 import {type CellProblem, formatRowPositions, type ImportRemark} from '#lib/tables'
 import type {Day} from '#thai'
 import {buildNameAndBirthDateKey, findFilesByNameAndBirthDate} from '../duplicate/duplicate.store.ts'
@@ -33,6 +33,7 @@ import {
 } from './import-plan.ts'
 import {createPositionNumberChecker} from './import-posts.ts'
 import {hasChangesRequiringPersonnelOrder, listChangedCells, type WorkbookUnitNameLookup} from './import-row.ts'
+import {completeUpdateRow} from './import-update.ts'
 import {importValueToPlainText} from './import-value.ts'
 
 /**
@@ -158,19 +159,21 @@ export async function* planImportRows(db: Reader, matching: MatchContext, lock =
     indexes.push(...batch.map(({official}) => nationalIdIndex(keys, official.nationalId)))
     await yieldToEventLoop()
   })
-  const unitIds = new Set(rows.map(({official}) => official.unitId))
+  // The people in a sheet of updates can be in any unit.
+  const unitIds = new Set(reading.isUpdate ? pluckIds(directory.units) : rows.map(({official}) => official.unitId))
   const unread = reading.refused.map(({nationalId}) => nationalIdIndex(keys, nationalId.replace(/\D/g, '')))
-  await onMissing(
-    buildMissingOfficialRemarks(
-      await listMissingOfficialIds(db, directory, {people: new Set(indexes.concat(unread)), unitIds}),
-    ),
-  )
+  if (!reading.isUpdate)
+    await onMissing(
+      buildMissingOfficialRemarks(
+        await listMissingOfficialIds(db, directory, {people: new Set(indexes.concat(unread)), unitIds}),
+      ),
+    )
   const checkPosts = await createPositionNumberChecker(
     db,
     ability,
     {
       sheets: table.sheets,
-      people: new Set(indexes),
+      people: new Map(rows.map((row, at) => [indexes[at] ?? '', row])),
       unitIds,
     },
     today,
@@ -194,14 +197,16 @@ export async function* planImportRows(db: Reader, matching: MatchContext, lock =
 }
 
 function planOne(
-  read: ParsedOfficialRow,
+  parsed: ParsedOfficialRow,
   stored: OfficialRow | null,
   ability: Ability,
-  {officeOf}: ImportUnitLookup,
+  directory: ImportUnitLookup,
   today: Day,
 ): ImportRowPlan<OfficialRow> {
-  if (stored && !can(ability, 'read', 'Official', stored)) return rejectTakenNationalId(read)
-  const planned = planImportRow(read, stored, officeOf)
+  if (stored && !can(ability, 'read', 'Official', stored)) return rejectTakenNationalId(parsed)
+  const read = completeUpdateRow(parsed, stored, directory)
+  if ('outcome' in read) return read
+  const planned = planImportRow(read, stored, directory.officeOf)
   if (planned.outcome !== 'changed' && planned.outcome !== 'created') return planned
   if (stored && !can(ability, 'correct', 'Official', stored)) return rejectOwnRecordChange(read)
   // Skip the warnings that parsing the row has already produced.

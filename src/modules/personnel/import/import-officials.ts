@@ -29,7 +29,7 @@ import {personnelColumnHeading} from '../workbook/columns.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
 import {parseOfficialSheets, type WorkbookParseOptions} from '../workbook/read-officials.ts'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
-import type {OfficialsWorkbookParseResult} from '../workbook/reading.ts'
+import {isWorkbookUnreadable, type OfficialsWorkbookParseResult} from '../workbook/reading.ts'
 import {buildNewImportRecord} from './import.actions.ts'
 import {insertImport, insertImportRows, personnelImports} from './import.store.ts'
 import {type ImportCounts, serializeSheets} from './import.ts'
@@ -49,6 +49,7 @@ import {type PlannedImportRow, planImportRows} from './import-match.ts'
 import {buildMissingOfficialsCallout} from './import-missing.ts'
 import {buildPersonnelOrderRequiredError, findExceededImportChangeLimit} from './import-moves.ts'
 import {hasChangesRequiringPersonnelOrder, listChangedCells} from './import-row.ts'
+import {readWorkbookOrUpdates} from './import-update.ts'
 import {importValueToPlainText} from './import-value.ts'
 import type {ImportRowTable} from './tables.ts'
 
@@ -172,10 +173,11 @@ export async function importOfficials(
   const directory = await loadImportUnitLookup(deps.db, caller.ability)
   const office = await findUploaderOffice(deps.db, caller.actor)
   const answers = {...(await loadSavedImportAnswers(deps.db, office)), ...options.answers}
-  const reading = await parseWorkbook(bytes, {units: directory.units, today: deps.clock.today(), answers}, options)
+  const reading = await readWorkbookOrUpdates(deps, (isUpdate) =>
+    parseWorkbook(bytes, {units: directory.units, today: deps.clock.today(), answers, isUpdate}, options),
+  )
   const answered = matchAnswersToQuestions(omitSuspiciousValueAnswers(options.answers ?? {}), reading.table)
-  const isUnreadable = reading.read === 0 && reading.problems.length > 0
-  if (options.dryRun || isUnreadable) return reportDryRun(deps, caller, reading, directory, options)
+  if (options.dryRun || isWorkbookUnreadable(reading)) return reportDryRun(deps, caller, reading, directory, options)
   return retryOnDuplicateOfficial(() =>
     transact(deps, caller, async (tx) => {
       await saveImportAnswers(tx, office, answered)

@@ -28,7 +28,7 @@ export type ImportRowPlan<S = StoredOfficial> =
   | (PlannedRowBase & {outcome: 'unchanged'; stored: S})
   | RejectedRow
 
-type RejectedRow = PlannedRowBase & {outcome: 'refused'; name: string; problems: CellProblem[]}
+export type RejectedRow = PlannedRowBase & {outcome: 'refused'; name: string; problems: CellProblem[]}
 
 /**
  * Decides whether a workbook row creates an official, changes one, changes nothing or is rejected. `stored` is the
@@ -107,7 +107,8 @@ function isSame(field: OfficialValueField, stored: OfficialValues, official: Par
   const one = stored[field]
   const other = official[field]
   if (one === other || typeof one !== 'string' || typeof other !== 'string') return one === other
-  if (field === 'positionTitle' && isSameText(one, other + official.positionLevel)) return true
+  if (field === 'positionTitle' && isSameText(one, other + (official.positionLevel ?? stored.positionLevel)))
+    return true
   return (comparisons[field] ?? isSameNormalisedText)(one, other)
 }
 

@@ -11,10 +11,21 @@ import {loadExpectedHoldings} from '../order/expected-holdings.store.ts'
 import {mapUnitsToDepartments} from '../position/department.ts'
 import {type ExpectedHolding, findRivalHolding} from '../position/occupancy.ts'
 import {loadPositionCandidates, type PositionCandidates, pickMatchingPosition} from '../position/position-link.store.ts'
-import {needsPositionLookup, type PositionReference, positionTitlesMatch} from '../position/position-link.ts'
-import {departmentPositionKey, holdSamePosition, listPositionNumberHolders} from '../position/shared-post.store.ts'
+import {
+  categoryAndPositionNumberKey,
+  needsPositionLookup,
+  type PositionReference,
+  positionTitlesMatch,
+} from '../position/position-link.ts'
+import {
+  departmentPositionKey,
+  holdSamePosition,
+  listPositionNumberHolders,
+  type PositionNumberHolder,
+} from '../position/shared-post.store.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {personnelColumnHeading} from '../workbook/columns.ts'
+import type {ParsedOfficialRow} from '../workbook/reading.ts'
 import {formatImportedName, type ImportRowPlan} from './import-plan.ts'
 
 type Row = ImportRowPlan<OfficialRow>
@@ -25,8 +36,24 @@ type Row = ImportRowPlan<OfficialRow>
  */
 type Posting = {row: Row; named: PositionReference; isNew: boolean}
 
-/** A summary of the workbook: the blind indexes of its national IDs, the units of its rows, and its sheet names. */
-type WorkbookSummary = {people: ReadonlySet<string>; unitIds: ReadonlySet<string>; sheets: readonly string[]}
+/** A summary of the workbook: its rows by the blind indexes of their national IDs, their units, and its sheet names. */
+type WorkbookSummary = {
+  people: ReadonlyMap<string, ParsedOfficialRow>
+  unitIds: ReadonlySet<string>
+  sheets: readonly string[]
+}
+
+/** Whether the holder of a position number keeps it, because the workbook has no row that takes it from the holder. */
+function keepsNumber(holder: PositionNumberHolder, read: ParsedOfficialRow | undefined): boolean {
+  if (!read) return true
+  const {official, present} = read
+  const {personnelType} = present.includes('personnelType') ? official : holder
+  const {positionNumber} = present.includes('positionNumber') ? official : holder
+  return (
+    !isDepartedStatus(official.status) &&
+    categoryAndPositionNumberKey({personnelType, positionNumber}) === categoryAndPositionNumberKey(holder)
+  )
+}
 
 /**
  * Creates a function that adds position number warnings to planned rows, and returns them with its refusals. Call it with each batch of a workbook, in
@@ -34,7 +61,7 @@ type WorkbookSummary = {people: ReadonlySet<string>; unitIds: ReadonlySet<string
  */
 export async function createPositionNumberChecker(db: Reader, ability: Ability, file: WorkbookSummary, today: Day) {
   const departments = mapUnitsToDepartments(await allUnits(db))
-  const registered = once(() => loadOtherHolders(db, file, departments))
+  const registered = once(() => loadHolders(db, file, departments))
   const firstRows = new Map<string, number>()
   const postsByRow = new Map<number, string>()
   return async (planned: readonly Row[]): Promise<Row[]> => {
@@ -60,9 +87,10 @@ export async function createPositionNumberChecker(db: Reader, ability: Ability, 
       const holder = {personnelType, positionNumber, positionId: post?.id ?? null, unitId: (post ?? named).unitId}
       const seat = departmentPositionKey(holder, departments)
       const first = firstRows.get(seat)
-      // A holder who is in the workbook may leave the position in another row.
+      const holders = register?.get(seat) ?? []
       const stays = ({officialId, promise}: ExpectedHolding) =>
-        promise !== undefined || Boolean(register?.get(seat)?.some(({id}) => id === officialId))
+        promise !== undefined ||
+        holders.some((each) => each.id === officialId && keepsNumber(each, file.people.get(each.nationalIdIndex)))
       const officialId = 'stored' in row ? row.stored.id : ''
       const others = isNew && post ? (holdings.get(post.id) ?? []).filter(stays) : []
       const isInEarlierRow = isNew && post && first !== undefined && postsByRow.get(first) === post.id
@@ -76,7 +104,7 @@ export async function createPositionNumberChecker(db: Reader, ability: Ability, 
           values: {row: formatRowPositions([first], file.sheets)},
         })
       if (!isNew) return
-      if (register?.get(seat)?.some((other) => holdSamePosition(other, holder)))
+      if (holders.some((other) => !file.people.has(other.nationalIdIndex) && holdSamePosition(other, holder)))
         warn(row, named, {key: 'import.postHeld'})
       if (!post) warn(row, named, whyUnlinked(candidates, named, ability))
     }
@@ -113,24 +141,14 @@ function postingOf(row: Row): Posting[] {
   ]
 }
 
-/**
- * Loads the officials who have a position number in the workbook's departments but are not in the workbook, grouped by
- * the key of their position.
- */
-async function loadOtherHolders(
-  db: Reader,
-  {people, unitIds}: WorkbookSummary,
-  departments: ReadonlyMap<string, string>,
-) {
+/** Loads the officials who have a position number in the workbook's departments, grouped by the key of their position. */
+async function loadHolders(db: Reader, {unitIds}: WorkbookSummary, departments: ReadonlyMap<string, string>) {
   const wanted = new Set([...unitIds].map((id) => departments.get(id)))
   const holders = await listPositionNumberHolders(
     db,
     [...departments.keys()].filter((id) => wanted.has(departments.get(id))),
   )
-  return Map.groupBy(
-    holders.filter(({nationalIdIndex}) => !people.has(nationalIdIndex)),
-    (holder) => departmentPositionKey(holder, departments),
-  )
+  return Map.groupBy(holders, (holder) => departmentPositionKey(holder, departments))
 }
 
 /**

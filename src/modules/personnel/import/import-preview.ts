@@ -6,7 +6,7 @@ import type {CellProblem, ImportRemark} from '#lib/tables'
 import {loadUploadedFile, saveImportParseResult} from '#services/imports'
 import type {JobResult, JobRun} from '#services/jobs'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
-import type {OfficialsWorkbookParseResult} from '../workbook/reading.ts'
+import {isWorkbookUnreadable, type OfficialsWorkbookParseResult} from '../workbook/reading.ts'
 import {deleteImportRows, insertImportRows, personnelImports} from './import.store.ts'
 import {importPath, serializeSheets} from './import.ts'
 import {createClearedValueCounter} from './import-cleared.ts'
@@ -21,6 +21,7 @@ import {
   type ImportTally,
 } from './import-draft.ts'
 import {planImportRows} from './import-match.ts'
+import {readWorkbookOrUpdates} from './import-update.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
 const batchSize = 1000
@@ -39,13 +40,10 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
   progress(0.05, {key: 'import.doing.reading'})
   const directory = await loadImportUnitLookup(deps.db, caller.ability)
   const {bytes, answers} = await loadUploadedFile(deps, row.fileId)
-  const reading = await tryParseWorkbook(bytes, {
-    answers,
-    units: directory.units,
-    today: deps.clock.today(),
-  })
-  if (reading.read === 0 && reading.problems.length > 0)
-    return finishPreview(deps, run, row, reading, createEmptyImportTally())
+  const reading = await readWorkbookOrUpdates(deps, (isUpdate) =>
+    tryParseWorkbook(bytes, {answers, units: directory.units, today: deps.clock.today(), isUpdate}),
+  )
+  if (isWorkbookUnreadable(reading)) return finishPreview(deps, run, row, reading, createEmptyImportTally())
   progress(parsingProgressShare, {key: 'import.doing.comparing', values: {rows: reading.read}})
   const warnings = groupImportWarningsByRow(reading)
   const cleared = createClearedValueCounter(directory.namesOf)
@@ -114,7 +112,7 @@ async function finishPreview(
   tally: ImportTally,
   remarks: ImportRemark[] = [],
 ) {
-  const isUnreadable = reading.read === 0 && reading.problems.length > 0
+  const isUnreadable = isWorkbookUnreadable(reading)
   const result: JobResult = {location: importPath(seen.id)}
   await transact(deps, run.caller, async (tx) => {
     const {created, changed, unchanged, refused} = tally

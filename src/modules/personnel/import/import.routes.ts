@@ -140,10 +140,16 @@ const itemOf = ({row, fileName}: ListedImport, t: Translate) => ({
 
 const civilServantFields = new Set<string>(['positionNumber', 'positionTitle', 'positionType', 'positionLevel'])
 
+function describeNeed(field: string, required: boolean): string {
+  if (field === 'nationalId') return 'import.guide.always'
+  if (required) return 'import.guide.required'
+  return civilServantFields.has(field) ? 'import.guide.civil' : 'import.guide.optional'
+}
+
 const guideOf = (t: Translate) =>
   personnelWorkbookColumns.map(({field, required}) => ({
     heading: personnelColumnHeading(field),
-    need: t(`import.guide.${required ? 'required' : civilServantFields.has(field) ? 'civil' : 'optional'}`),
+    need: t(describeNeed(field, required)),
     required,
     writes: t(`import.guide.${field === 'title' ? 'personTitle' : field}`),
   }))

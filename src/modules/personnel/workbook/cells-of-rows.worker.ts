@@ -6,6 +6,8 @@ import type {ImportedTableExtract} from '#lib/tables'
 import type {ReadWorkbookCellsTask} from './cells-of-rows.ts'
 import {readOfficialsTable} from './read-officials.ts'
 
-await serveWorkerTasks<ReadWorkbookCellsTask, never, ImportedTableExtract>(async ({bytes, rows, ...options}) =>
-  readOfficialsTable(await parseSheets(bytes), options).plain(rows),
-)
+await serveWorkerTasks<ReadWorkbookCellsTask, never, ImportedTableExtract>(async ({bytes, rows, ...options}) => {
+  const sheets = await parseSheets(bytes)
+  const whole = readOfficialsTable(sheets, options)
+  return (whole.rows.length > 0 ? whole : readOfficialsTable(sheets, {...options, isUpdate: true})).plain(rows)
+})

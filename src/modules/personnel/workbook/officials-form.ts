@@ -183,3 +183,25 @@ export function buildPersonnelImportFormat(
   }))
   return {name: 'officials', people: true, columns: [...own.slice(0, 4), wholeName, ...own.slice(4)]}
 }
+
+/**
+ * Defines a sheet that only updates existing files, and so needs no column but the national ID. Its title and
+ * subheadings supply no values, because a column that the sheet lacks must change nothing.
+ */
+export function buildPersonnelUpdateFormat(
+  units: readonly ImportUnit[],
+  today: Day,
+): ImportTableDefinition<PersonnelImportField> {
+  const {columns, ...form} = buildPersonnelImportFormat(units, today)
+  return {
+    ...form,
+    columns: columns.map((column) => ({
+      ...column,
+      needed: column.field === 'nationalId',
+      between: false,
+      kind: typeof column.kind === 'string' ? column.kind : {...column.kind, inTitle: () => []},
+      // Without a column of offices, a group stays text until the official's own office is known.
+      ...(column.field === 'group' && {applies: ({unit}) => unit !== undefined}),
+    })),
+  }
+}

@@ -2,7 +2,7 @@
 import {formatCellAsText, type Sheet} from '#lib/sheets'
 import {type ImportAnswers, readTable, type TableRow} from '#lib/tables'
 import {type Day, fullName} from '#thai'
-import {buildPersonnelImportFormat, type PersonnelImportField} from './officials-form.ts'
+import {buildPersonnelImportFormat, buildPersonnelUpdateFormat, type PersonnelImportField} from './officials-form.ts'
 import {createOfficialRowParser} from './read-row.ts'
 import type {OfficialsWorkbookParseResult, ParsedOfficialRow, RejectedOfficialRow} from './reading.ts'
 import type {ImportUnit} from './unit-lookup.ts'
@@ -12,16 +12,20 @@ export type WorkbookParseOptions = {
   /** Today's date. It is used to check ages, to reject future dates and to choose the salary table in force. */
   today: Day
   answers?: ImportAnswers
+  /** Reads the file as a sheet of updates, which needs no column but the national ID. */
+  isUpdate?: boolean
 }
 
 /** Receives the rows one by one, in the order of the sheet. */
 type RowHandler = {good(row: ParsedOfficialRow): void; refused(row: RejectedOfficialRow): void}
 
 /** The result of parsing a workbook, without its rows. */
-export type WorkbookParseSummary = Pick<OfficialsWorkbookParseResult, 'read' | 'warnings' | 'table'>
+export type WorkbookParseSummary = Pick<OfficialsWorkbookParseResult, 'read' | 'warnings' | 'table' | 'isUpdate'>
 
-export const readOfficialsTable = (sheets: readonly Sheet[], options: WorkbookParseOptions) =>
-  readTable(sheets, buildPersonnelImportFormat(options.units, options.today), options)
+export function readOfficialsTable(sheets: readonly Sheet[], options: WorkbookParseOptions) {
+  const buildFormat = options.isUpdate ? buildPersonnelUpdateFormat : buildPersonnelImportFormat
+  return readTable(sheets, buildFormat(options.units, options.today), options)
+}
 
 /** Reads all rows. It needs no database and changes nothing. */
 export function parseOfficialSheets(
@@ -57,6 +61,7 @@ export function parseOfficialRowsWithCallback(
 ): WorkbookParseSummary {
   const {reading, rows} = readOfficialsTable(sheets, options)
   const frame: WorkbookParseSummary = {read: rows.length, warnings: [], table: reading}
+  if (options.isUpdate) frame.isUpdate = true
   const readRow = createOfficialRowParser(options)
   for (const row of rows) {
     const {read, problems, warnings} = readRow(row)

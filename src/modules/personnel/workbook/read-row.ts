@@ -93,20 +93,36 @@ type RowOutcome = {read: ParsedOfficialRow | null; problems: CellProblem[]; warn
 
 const placeOfColumn = ({column}: CellProblem) => personnelWorkbookColumns.findIndex(({heading}) => heading === column)
 
+const requiredFields = personnelWorkbookColumns.flatMap(({field, required}) => (required ? field : []))
+
+/** Makes a reader give '' for the required columns that a sheet of updates lacks, instead of refusing them as empty. */
+const skipAbsentCells = (cells: OfficialFieldReader, absent: readonly PersonnelColumnField[]): OfficialFieldReader => ({
+  ...cells,
+  take: <Value>(field: PersonnelColumnField, read: CellParseResult<Value>) =>
+    absent.includes(field) ? ('' as Value) : cells.take(field, read),
+})
+
+type RowParserOptions = {units: readonly ImportUnit[]; today: Day; isUpdate?: boolean}
+
 /** Creates a parser for workbook rows, which reports all invalid cells of a row. */
-export function createOfficialRowParser({units, today}: {units: readonly ImportUnit[]; today: Day}) {
+export function createOfficialRowParser({units, today, isUpdate}: RowParserOptions) {
   const groups = new Set(units.filter(isSubunitWithinOffice).map(({id}) => id))
   const presentIn = presentFields()
   return (row: TableRow<PersonnelColumnField | 'besideName'>): RowOutcome => {
     const cells = createRowCellReader(row)
     const {cell, take, has, problems, warnings} = cells
     if (row.alone) return {read: null, problems, warnings}
+    const update = isUpdate && {
+      absent: requiredFields.filter((field) => !has(field)),
+      group: has('unit') ? undefined : row.values.group,
+    }
+    const required = update ? skipAbsentCells(cells, update.absent) : cells
     const position = readCivilServantPosition(cells)
     const unit = cell('unit')
       ? validCell(cell('group') || cell('unit'))
       : invalidCell(missingCellMessage('unit'), buildWorkbookImportMessage('unit.write'))
-    const {title, firstName, surname} = readNameCells(cells)
-    const {birthDate, enteredOn} = readBirthAndEntryDates(cells, today)
+    const {title, firstName, surname} = readNameCells(required)
+    const {birthDate, enteredOn} = readBirthAndEntryDates(required, today)
     const {personnelType, positionNumber, positionTitle, positionType, positionLevel} = position.fields
     const {salary, positionSince, education, phone, email, status} = readRemainingOfficialCells(cells)
     // The fields are listed explicitly, because spreading objects for 100,000 rows takes more time and memory.
@@ -122,7 +138,7 @@ export function createOfficialRowParser({units, today}: {units: readonly ImportU
       positionTitle,
       positionType,
       positionLevel,
-      unitId: take('unit', unit),
+      unitId: required.take('unit', unit),
       salary,
       positionSince,
       education,
@@ -138,7 +154,8 @@ export function createOfficialRowParser({units, today}: {units: readonly ImportU
       cells.warn('surname', buildWorkbookImportMessage('surname.beside', {text: String(row.written.besideName)}))
     const present = presentIn((field) => has(field) || (field === 'positionType' && position.typeFromLevel))
     const groupOpen = !has('group') && !groups.has(official.unitId)
-    return {read: {row: row.place, official, present, groupOpen, unfilled: position.unfilled}, problems, warnings}
+    const read = {row: row.place, official, present, groupOpen, unfilled: position.unfilled}
+    return {read: update ? {...read, update} : read, problems, warnings}
   }
 }
 
@@ -187,7 +204,7 @@ export function readBirthAndEntryDates({cell, take}: OfficialFieldReader, today:
   const born = take('birthDate', readDayCell(cell('birthDate'), 'birthDate'))
   const birthDate = born === undefined ? undefined : take('birthDate', checkBirth(born, today))
   const entered = take('enteredOn', readDayCell(cell('enteredOn'), 'enteredOn'))
-  const enteredOn = entered === undefined ? undefined : take('enteredOn', checkEntry(entered, birthDate ?? null, today))
+  const enteredOn = entered === undefined ? undefined : take('enteredOn', checkEntry(entered, birthDate || null, today))
   return {birthDate, enteredOn}
 }
 

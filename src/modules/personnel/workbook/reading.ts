@@ -4,6 +4,7 @@ import type {Day} from '#thai'
 import type {PersonnelType} from '../official/official.ts'
 import type {OfficialStatus} from '../official/official-status.ts'
 import type {PositionLevel, PositionType} from '../position/position-level.ts'
+import type {PersonnelColumnField} from './columns.ts'
 
 /**
  * An official as parsed from a workbook row; null means an empty cell. `salary` is monthly, in satang. `unitId` is the
@@ -48,6 +49,11 @@ export type ParsedOfficialRow = {
    * servant (see `listMissingPositionFieldProblems`).
    */
   unfilled: readonly OfficialField[]
+  /**
+   * Set for a row of a sheet of updates, which cannot add an official. `absent` has the required columns that the row
+   * lacks; their values in `official` are ''. `group` is the text of a group whose office the sheet does not name.
+   */
+  update?: {absent: readonly PersonnelColumnField[]; group: string | undefined}
 }
 
 /** A rejected workbook row with its problems. The name and national ID are exactly as written in the file. */
@@ -63,4 +69,10 @@ export type OfficialsWorkbookParseResult = {
   /** The warnings about individual rows. */
   warnings: ImportRemark[]
   table: TableReadReport
+  /** Set if the file was read as a sheet of updates. */
+  isUpdate?: boolean | undefined
 }
+
+/** Whether the file as a whole was refused, such as for its headings. */
+export const isWorkbookUnreadable = ({read, problems}: OfficialsWorkbookParseResult): boolean =>
+  read === 0 && problems.length > 0

@@ -112,3 +112,13 @@ test('an import can change a value again once the order that set it is cancelled
   t.like(await send(personnelWorkbookRow(1)), {unchanged: 1})
   t.like(await send(personnelWorkbookRow(1, {salary: 26_000})), {changed: 1})
 })
+
+test('a sheet with only the ID and the salary cannot revert the salary that an order set', async (t) => {
+  const {deps, hr, order} = await house(t)
+  await order({kind: 'salary'}, {toSalary: 3_000_000})
+  const bytes = await buildPersonnelWorkbook(
+    [personnelWorkbookRow(1), personnelWorkbookRow(2, {salary: 26_000})],
+    ['nationalId', 'salary'],
+  )
+  t.like(await importOfficials(deps, hr.caller, bytes), {changed: 1, problems: [{row: 2, column: 'เงินเดือน'}]})
+})
