@@ -3,6 +3,7 @@ import {listBuiltInHolidayYears} from '#thai'
 import type {Client} from '../support/app.ts'
 import {countQueries} from '../support/databases/queries.ts'
 import {insertTestCommittee, insertTestMember} from '../support/modules/committee/committees.ts'
+import {insertOfficialFromForm} from '../support/modules/personnel/official-form.ts'
 import {insertTestOfficial} from '../support/modules/personnel/officials.ts'
 import {setUpEmptyInstallation} from '../support/services/new-office.ts'
 
@@ -23,12 +24,25 @@ test('in a new office the auditor, HR officer and secretary each get their own g
   const ticks = async () => Promise.all(people.map(ticksOf))
   t.deepEqual(await ticks(), ['', '', ''], 'an office that names no first day has been at work')
   await start()
-  t.deepEqual(await ticks(), ['000000', '100', '000'])
+  t.deepEqual(await ticks(), ['000000', '1000', '000'])
   t.is(await ticksOf(await as('governor', province)), '')
   for (const client of people)
     for (const {href} of await stepsOf(client)) t.true([200, 303].includes((await client.get(href)).status), href)
   await insertTestOfficial(deps, named('หน่วยงานตรวจสอบภายใน').id)
-  t.deepEqual(await ticks(), ['100000', '110', '000'])
+  t.deepEqual(await ticks(), ['100000', '1101', '000'])
+})
+
+test('the step of importing contracts stays open while government employees have none', async (t) => {
+  const {deps, as, start, addUnits} = await setUpEmptyInstallation(t)
+  await start()
+  const {named} = await addUnits()
+  const hr = await as('hr-officer', named('จังหวัดยโสธร').id)
+  const employee = {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: ''}
+  const {id} = await insertOfficialFromForm(deps, 1, named('หน่วยงานตรวจสอบภายใน').id, employee)
+  t.is(await ticksOf(hr), '1100')
+  const contract = {contractNumber: '1', validFrom: '1/10/2567', validTo: '30/9/2571'}
+  await hr.post(`/personnel/officials/${id}/entries/contract`, contract)
+  t.is(await ticksOf(hr), '1101')
 })
 
 test('getting-started items are ticked automatically, and the completed checklist disappears and runs no more queries', async (t) => {

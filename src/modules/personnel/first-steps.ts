@@ -1,5 +1,7 @@
 import {type Ability, canSome} from '#core'
 import type {SetupChecklist, Task, TaskLoader} from '#services/tasks'
+import {selectOfficialOnceContractsBegun} from './contract/contract.store.ts'
+import {contractImportPath} from './contract/contract.ts'
 import {isRegisterEmpty} from './first-steps.store.ts'
 import {importsPath} from './import/import.ts'
 import {selectPositionOfCompleteRegister} from './position/position-fill.store.ts'
@@ -25,6 +27,7 @@ const steps: SetupChecklist['steps'] = [
   },
   {messages: 'hrStart.officials', href: importsPath, doneBy: (db) => db.selectFrom('official').select('id')},
   {messages: 'hrStart.positions', href: createPositionsFromOfficialsPath, doneBy: selectPositionOfCompleteRegister},
+  {messages: 'hrStart.contracts', href: contractImportPath, doneBy: selectOfficialOnceContractsBegun},
 ]
 
 export const loadHrSetupChecklist = async (ability: Ability): Promise<SetupChecklist | null> =>

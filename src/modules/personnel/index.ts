@@ -295,6 +295,8 @@ export const personnel: Module = {
     comparison: createComparisonUploadHandler,
     units: createUnitImportHandler,
     'leave-totals': createLeaveTotalsImportHandler,
+    contracts: async (deps, caller) =>
+      (await import('./contract/contract-import.actions.ts')).createContractImportHandler(deps, caller),
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject, leaveRuleSubject],
   documents,

@@ -3,6 +3,7 @@ import {serveList} from '#services/lists'
 import type {PageRouteRegistrar} from '#web'
 import {bulkActions} from './bulk-actions.ts'
 import {certificateRoutes} from './certificate/certificate.routes.ts'
+import {contractImportRoutes} from './contract/contract-import.routes.ts'
 import {duplicateRoutes} from './duplicate/duplicate.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
 import {handoverRoutes} from './handover/handover.routes.ts'
@@ -35,6 +36,7 @@ import {unitRoutes} from './unit/unit.routes.ts'
 export const routes: PageRouteRegistrar = (router, deps) => {
   for (const action of bulkActions) serveBulkAction(router, deps, action)
   officialRoutes(router, deps)
+  contractImportRoutes(router, deps)
   retirementRoutes(router, deps)
   staffDirectoryRoutes(router, deps)
   unstartedProbationRoutes(router, deps)

@@ -36,6 +36,7 @@ import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
 import {setUpAgreementOffice} from '../../support/modules/performance/agreements.ts'
 import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
 import {setUpOfficeForLeaveTests} from '../../support/modules/personnel/leave.ts'
+import {insertOfficialFromForm} from '../../support/modules/personnel/official-form.ts'
 import {fakeNationalId} from '../../support/modules/personnel/personnel-file.ts'
 import {setUpSalaryRoundOffice} from '../../support/modules/salary/salary.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
@@ -146,6 +147,14 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     const {deps, clerk: client} = await setUpOfficeForLeaveTests(t)
     const lines = ['ชื่อ-สกุล,มาสาย', 'สมชาย ใจดี,1', `${stranger},2`]
     return {deps, client, path: `${leaveTotalsPath('2026-10-01')}/import`, lines, unmatched: true}
+  },
+  async contracts(t) {
+    const {deps, id, client} = await setUpTableImportOffice(t, 'hr-officer')
+    const employee = {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: ''}
+    await insertOfficialFromForm(deps, 1, id(agency), {...employee, firstName: 'วีระ', surname: 'ขยันยิ่ง'})
+    const contract = '1/2568,1/10/2567,30/9/2571'
+    const lines = ['ชื่อ-สกุล,เลขที่สัญญา,วันเริ่มสัญญา,วันสิ้นสุดสัญญา', `วีระ ขยันยิ่ง,${contract}`, `${stranger},${contract}`]
+    return {deps, client, path: '/personnel/officials/contracts/import', lines, unmatched: true}
   },
   async decorations(t) {
     const {deps, hr: client} = await setUpPersonnelOrderOffice(t)

@@ -15,6 +15,7 @@ const importIntoOwnAgency = [
   'POST /personnel/imports',
   'POST /personnel/leave/totals/:half/import',
   'POST /personnel/liaison/comparisons/new',
+  'POST /personnel/officials/contracts/import',
   'POST /personnel/positions/imports',
 ]
 

@@ -1205,6 +1205,9 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /personnel/officials/probations': [...officials, 'governor', 'deputy-governor'],
   'GET /personnel/officials/probations/export.xlsx': registers,
   'GET /personnel/officials/contracts/export.xlsx': registers,
+  'GET /personnel/officials/contracts/import': registers,
+  'POST /personnel/officials/contracts/import': registers,
+  'GET /personnel/officials/contracts/import/example.xlsx': registers,
   'GET /personnel/officials/retirements/notice': registers,
   'GET /personnel/officials/retirements/export.xlsx': registers,
 }

@@ -41,6 +41,10 @@ export const importTestExpectations: Record<string, Facts> = {
   },
   units: {titles: ofRows, exports: {':form/example.csv': 'all'}},
   annex: {titles: ofRows, exports: example},
+  contracts: {
+    titles: ofRows,
+    exports: {...example, '/personnel/officials/contracts/export.xlsx': 'name contractNumber validFrom validTo'},
+  },
   decorations: {titles: ofRows, exports: example},
   'leave-totals': {
     titles: {...firstHalf, others: [...firstHalf.others, ...agency.others, 'ประจำเดือนมีนาคม 2570']},

@@ -23,7 +23,13 @@ import {
   listContractRows,
   placeholderContractEndDate,
 } from './contract.store.ts'
-import {contractsPath, contractTabs, getContractRenewalCutoff, readContractFilter} from './contract.ts'
+import {
+  contractImportPath,
+  contractsPath,
+  contractTabs,
+  getContractRenewalCutoff,
+  readContractFilter,
+} from './contract.ts'
 
 type Row = ContractRow & {
   contract?: PersonnelEntry | undefined
@@ -151,6 +157,7 @@ export const contractList = defineList<Row>({
         above: [{label: t('personnel.official.list.title'), href: officialsPath}],
         lead: t(unit ? 'list.selected' : `personnel.contract.sentence.${tab}`, {count: counts[tab]}),
         add: canDraft && {label: t('personnel.contract.add'), href: `${ordersPath}/new`},
+        links: [canSome(ability, 'correct', 'Official') && {label: t('contractImport.link'), href: contractImportPath}],
         tabs: contractTabs.map((each) => ({
           label: t('personnel.contract.tab', {tab: t(`personnel.contract.${each}`), count: counts[each]}),
           href: withQuery(contractsPath, {tab: each === 'due' ? null : each, unit}),

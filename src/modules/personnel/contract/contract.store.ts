@@ -154,3 +154,26 @@ export const listContractRows = (
       .orderBy('official.id')
       .limit(sql.lit(limit)),
   )
+
+/** Lists the government employees whose contracts the user may read, including those who have left. */
+export const listReadableEmployeeIds = async (db: Reader, ability: Ability): Promise<string[]> =>
+  pluckIds(
+    await db
+      .selectFrom('official')
+      .select('official.id')
+      .where('official.personnelType', '=', contractStaffCategory)
+      .where(visible(ability, 'read', 'Official', 'official', 'contract'))
+      .execute(),
+  )
+
+/** Finds a row once the register has officials, unless it has government employees and not one contract. */
+export const selectOfficialOnceContractsBegun = (db: Reader) =>
+  db
+    .selectFrom('official as anyone')
+    .select('anyone.id')
+    .where(({or, not, exists}) =>
+      or([
+        exists(db.selectFrom('officialEntry').select('officialEntry.id').where('kind', '=', 'contract')),
+        not(exists(selectEmployees(db).select('official.id'))),
+      ]),
+    )

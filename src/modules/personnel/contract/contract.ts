@@ -6,6 +6,7 @@ import type {OfficialListParams} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
 
 export const contractsPath = `${officialsPath}/contracts`
+export const contractImportPath = `${contractsPath}/import`
 
 const monthsAhead = 6
 

@@ -9,6 +9,7 @@ import {insertOfficialFromForm} from '../../../../support/modules/personnel/offi
 import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
+import {importTable} from '../../../../support/services/import-table.ts'
 
 const employee = {
   personnelType: 'พนักงานราชการ',
@@ -150,4 +151,20 @@ test('a contract is not renewed twice while the first renewal is out for signatu
   t.regex((await propose('1/10/2570', '30/9/2571')).text, /มีคำสั่งอื่นต่อสัญญาจ้าง/)
   t.is((await propose('1/10/2574', '30/9/2575')).status, 303)
   t.regex((await propose('1/10/2574', '30/9/2575')).text, /มีคำสั่งอื่นต่อสัญญาจ้าง/)
+})
+
+test('an import corrects the pay group of a contract that an order wrote, but not its dates', async (t) => {
+  const {client, night, order, line, enforced, contracts} = await house(t)
+  const at = await order()
+  await line(at)
+  await enforced(at)
+  await night('2027-10-01')
+  const send = (cells: string) => {
+    const csv = `ชื่อ-สกุล,เลขที่สัญญา,วันเริ่มสัญญา,วันสิ้นสุดสัญญา,กลุ่มงาน\nสมชาย ใจดี,9/2570,1/10/2570,${cells}`
+    const file = {field: 'file', name: 'ก.csv', bytes: Buffer.from(csv)}
+    return importTable(client, '/personnel/officials/contracts/import', {}, file)
+  }
+  t.regex((await send('30/9/2573,บริการ')).text, /ข้อมูลนี้มาจากคำสั่ง/)
+  await send('30/9/2574,บริการ')
+  t.like((await contracts())[1], {validTo: '2031-09-30', details: {payGroup: 'services'}})
 })
