@@ -40,6 +40,7 @@ export type {Database, Reader, Writer} from './db/database.ts'
 export {
   columnContains,
   columnMatchesSearch,
+  columnsMatchWords,
   forceIndexHint,
   forceJoinOrder,
   getAsciiSqlPlaceholder,
@@ -54,6 +55,7 @@ export {
   likePattern,
   lockRow,
   openDatabase,
+  searchKeyMatchesWords,
   sqlBangkokDay,
   upsert,
 } from './db/dialect.ts'

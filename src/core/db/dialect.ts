@@ -25,7 +25,7 @@ import {trackTableChanges} from './table-changes.ts'
 
 export {withoutQueryTimeout}
 
-import {listSpellingVariants} from '#thai'
+import {listSearchKeys, listSearchWords, listSpellingVariants} from '#thai'
 import {withAtomicTransactions} from './whole-transactions.ts'
 
 /** Opens the database of a `sqlite:` or `mysql:` address. Close it with `destroy()`. */
@@ -121,6 +121,22 @@ export const columnMatchesSearch = (column: Expression<unknown>, text: string) =
     listSpellingVariants(text).map((each) => columnContains(column, each)),
     sql` or `,
   )})`
+
+const allOf = (conditions: Expression<SqlBool>[]) =>
+  sql<SqlBool>`(${conditions.length > 0 ? sql.join(conditions, sql` and `) : sql`1 = 1`})`
+
+/** A condition that every word of a search is in one of these plain-text columns, in any order and letter case. */
+export const columnsMatchWords = (columns: readonly string[], search: string) =>
+  allOf(
+    listSearchWords(search.toLowerCase()).map((word) => {
+      const matches = columns.map((column) => columnMatchesSearch(sql`lower(${sql.ref(column)})`, word))
+      return sql<SqlBool>`(${sql.join(matches, sql` or `)})`
+    }),
+  )
+
+/** A condition that every word of a search is in a column that `buildNormalisedSearchText` has filled. */
+export const searchKeyMatchesWords = (column: string, search: string) =>
+  allOf(listSearchKeys(search).map((word) => columnContains(sql.ref(column), word)))
 
 /** Builds the escaped pattern for a substring search in handwritten SQL: `column like ? escape '!'`. */
 export const likePattern = (text: string): string => `%${text.replace(/[!%_]/g, '!$&')}%`

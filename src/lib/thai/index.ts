@@ -94,7 +94,14 @@ export {
   nameWithoutTitle,
   normalisePersonName,
 } from './same-name.ts'
-export {buildNormalisedSearchText, listSpellingVariants} from './search-key.ts'
+export {
+  buildNormalisedSearchText,
+  listSearchKeys,
+  listSearchWords,
+  listSpellingVariants,
+  maxSearchWords,
+  textMatchesWords,
+} from './search-key.ts'
 export {sortKey} from './sort-key.ts'
 export {englishTitles, personTitles, readTitle, splitTitle} from './title.ts'
 export {translateThaiDate} from './translate-date.ts'

@@ -13,6 +13,26 @@ export const buildNormalisedSearchText = (...parts: string[]): string =>
     .toLowerCase()
     .replace(/\s+/g, '')
 
+/** Limits the size of a search's SQL. Further words are ignored. */
+export const maxSearchWords = 12
+
+/** Splits what was typed into a search box into its words, longest first. A phrase in double quotes stays whole. */
+export const listSearchWords = (text: string): string[] =>
+  [...new Set(cleanText(text).match(/["“”][^"“”]*["“”]|[^\s"“”]+/g))]
+    .flatMap((word) => word.replace(/["“”]/g, '').trim() || [])
+    .sort((a, b) => b.length - a.length)
+    .slice(0, maxSearchWords)
+
+/** Lists the words of a search as `buildNormalisedSearchText` stores them. */
+export const listSearchKeys = (text: string): string[] =>
+  listSearchWords(text).map((word) => buildNormalisedSearchText(word))
+
+/** Whether a text contains every word of a search, in any order. */
+export function textMatchesWords(text: string, search: string): boolean {
+  const key = buildNormalisedSearchText(text)
+  return listSearchKeys(search).every((word) => key.includes(word))
+}
+
 /**
  * Lists the ways in which a text may be spelled in a column that was not normalised for searching. The variants use
  * Thai or Arabic digits. They also include the common typing errors and legacy PDF characters that older Mukda versions

@@ -3,7 +3,7 @@ import {sql} from 'kysely'
 import {
   cached,
   cachedQuery,
-  columnMatchesSearch,
+  columnsMatchWords,
   type Database,
   forceIndexHint,
   preventIndexUse,
@@ -185,7 +185,7 @@ const buildFilterConditions = (
   ...(oncePerRecord ? [sql<SqlBool>`not (${amongRules(oncePerRecord)} and ${sql.raw(repeatedRoundSql)})`] : []),
   ...(unit === noUnitFilterValue ? [sql<SqlBool>`rule_result.unit_id is null`] : equal('ruleResult.unitId', unit)),
   ...equal('ruleResult.subject', subject),
-  ...(text ? [columnMatchesSearch(sql.ref('ruleResult.label'), text)] : []),
+  ...(text ? [columnsMatchWords(['ruleResult.label'], text)] : []),
 ]
 
 const byProgress = {

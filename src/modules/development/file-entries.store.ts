@@ -3,7 +3,6 @@ import {sql} from 'kysely'
 import {type Ability, preventIndexUse, type Reader, visible} from '#core'
 import {readJson} from '#lib'
 import {matchesCurrentOfficialText, unitOnDaySql} from '#modules/personnel'
-import {buildNormalisedSearchText} from '#thai'
 import {officialNameColumns} from './names.store.ts'
 
 /** The field of an official whose permission covers each kind of entry. */
@@ -28,7 +27,7 @@ export async function listFileEntries(
     .where('entry.kind', '=', kind)
     .where('entry.supersededAt', 'is', null)
     .where(preventIndexUse(visible(ability, action, 'Official', 'official', permissionFields[kind])))
-    .$if(name !== '', (all) => all.where(matchesCurrentOfficialText(buildNormalisedSearchText(name))))
+    .$if(name !== '', (all) => all.where(matchesCurrentOfficialText(name)))
     .$if(after !== undefined, (all) => all.where('entry.id', '<', after ?? ''))
     .orderBy('entry.id', 'desc')
     .limit(limit)

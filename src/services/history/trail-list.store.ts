@@ -7,7 +7,7 @@ import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysel
 import {
   type Ability,
   cachedQuery,
-  columnMatchesSearch,
+  columnsMatchWords,
   type Database,
   type EventTable,
   type Payload,
@@ -145,7 +145,7 @@ function selectFilteredEvents(db: Reader, filter: EventFilter, before: string | 
         db
           .selectFrom('account')
           .select('account.id')
-          .where(columnMatchesSearch(sql.ref('account.name'), actorName ?? '')),
+          .where(columnsMatchWords(['account.name'], actorName ?? '')),
       ),
     )
     .$if(from !== undefined, (query) =>

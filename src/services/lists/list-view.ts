@@ -1,7 +1,7 @@
 // A list as one reader has asked for it: its arrangement, its columns, its links, and the reading of its rows.
 import {type Caller, type Deps, translator} from '#core'
 import {notFound} from '#lib'
-import {buildNormalisedSearchText, type Lang} from '#thai'
+import {buildNormalisedSearchText, type Lang, listSearchKeys} from '#thai'
 import {withQuery} from '#web'
 import {
   type Arrangement,
@@ -113,7 +113,7 @@ function findUncountedRule<Row>({source: {uncounted}, arrangement, query}: ListV
 }
 
 function searchRows<Row>(rows: readonly Row[], columns: readonly ListColumn<Row>[], searched: string) {
-  const words = searched.split(/\s+/).map((word) => buildNormalisedSearchText(word))
+  const words = listSearchKeys(searched)
   return rows.filter((row) => {
     const text = buildNormalisedSearchText(columns.map((column) => readCellData(column, row) ?? '').join(' '))
     return words.every((word) => text.includes(word))

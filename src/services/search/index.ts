@@ -8,6 +8,7 @@ export {createIndexedSource} from './entry.store.ts'
 export type {SearchablePage} from './pages.ts'
 export {parseSearchCursor, selectLookupWords} from './search.ts'
 export type {SearchRequest, SearchSource} from './source.ts'
+export {listSearchReadings} from './sources.ts'
 
 const createIndexListeners = (modules: Module[]): Listener[] =>
   modules.flatMap(({search}) => {

@@ -1,13 +1,12 @@
 // The search form, paging, and excerpts of the hits.
 import {z} from 'zod'
-import {arabicDigits, buildNormalisedSearchText, cleanText, type Day, endOfTime, isDay} from '#thai'
+import {arabicDigits, buildNormalisedSearchText, cleanText, type Day, endOfTime, isDay, maxSearchWords} from '#thai'
 import {buildFieldError, optionalChoice, optionalText, optionalThaiDate, withCrossFieldValidation} from '#web/fields'
 import {parseSearchQuery, type QueryVariant} from './query.ts'
 import {type SearchHit, type SearchRequest, searchKinds} from './source.ts'
 
 export const searchPath = '/search'
 export const maxSearchQueryLength = 200
-const maxQueryWords = 12
 
 /**
  * Returns whether the longest search word has at least two characters. A single letter would match nearly everything.
@@ -31,8 +30,8 @@ export const searchForm = withCrossFieldValidation(
       .catch(null),
   }),
   ({q, from, to}) => [
-    ...(q && parseSearchQuery(q).readings[0].words.length > maxQueryWords
-      ? [buildFieldError('q', 'search.problem.manyWords', {most: maxQueryWords})]
+    ...(q && parseSearchQuery(q).readings[0].words.length > maxSearchWords
+      ? [buildFieldError('q', 'search.problem.manyWords', {most: maxSearchWords})]
       : []),
     ...(from && to && to < from ? [buildFieldError('to', 'search.problem.beforeFrom')] : []),
   ],

@@ -2,6 +2,8 @@
 import {type Ability, type Deps, type Module, transact, yieldToEventLoop} from '#core'
 import {createObjectCache} from '#lib'
 import type {JobRunner} from '#services/jobs'
+import {maxSearchWords} from '#thai'
+import {parseSearchQuery} from './query.ts'
 import {type AbbreviationMap, defaultAbbreviations} from './short-forms.ts'
 import {type SearchHit, type SearchKind, type SearchRequest, type SearchSource, undatedSearchKinds} from './source.ts'
 
@@ -47,6 +49,15 @@ export async function loadAbbreviations(deps: Deps, ability: Ability): Promise<A
   const sources = (await loadSearchSources(deps)).filter((source) => source.shortForms && source.may(ability))
   const own = await Promise.all(sources.map(({shortForms}) => shortForms?.(deps.db) ?? []))
   return new Map([...defaultAbbreviations, ...own.flat()])
+}
+
+/**
+ * Reads the text of a list's search box as the general search does. A record matches if it contains all words of any
+ * one reading.
+ */
+export async function listSearchReadings(deps: Deps, ability: Ability, text: string): Promise<string[][]> {
+  const {readings} = parseSearchQuery(text, text === '' ? undefined : await loadAbbreviations(deps, ability))
+  return readings.map(({spaced}) => spaced.slice(0, maxSearchWords))
 }
 
 /**

@@ -1,13 +1,4 @@
-import {
-  type Ability,
-  cachedQuery,
-  can,
-  columnMatchesSearch,
-  entity,
-  type Reader,
-  type SqlCondition,
-  visible,
-} from '#core'
+import {type Ability, cachedQuery, can, columnsMatchWords, entity, type Reader, type SqlCondition, visible} from '#core'
 import type {CommitteeTable} from '../tables.ts'
 import {committeePath} from './committee.ts'
 
@@ -34,7 +25,7 @@ export async function visibleCommittees(
   let query = committees.all(db, ability)
   if (closed !== 'all') query = query.where('closedOn', closed ? 'is not' : 'is', null)
   if (kind !== null) query = query.where('kind', '=', kind)
-  if (text !== '') query = query.where(({ref}) => columnMatchesSearch(ref('committee.name'), text))
+  if (text !== '') query = query.where(columnsMatchWords(['committee.name'], text))
   return query.orderBy('name').orderBy('id').execute()
 }
 

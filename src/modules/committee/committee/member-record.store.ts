@@ -1,11 +1,11 @@
 // Stores committee memberships, and searches for officials who can be appointed as members.
 
 import {sql} from 'kysely'
-import {type Ability, columnMatchesSearch, type Reader, readInBatches, visible, type Writer, withEvents} from '#core'
+import {type Ability, columnsMatchWords, type Reader, readInBatches, visible, type Writer, withEvents} from '#core'
 import {leftServiceStatus, matchesCurrentOfficialText} from '#modules/personnel'
 import type {ResponsibilityHolder} from '#services/handover'
 import type {Day} from '#thai'
-import {buildNormalisedSearchText, isSameName, listNameKeys, normalisePersonName} from '#thai'
+import {isSameName, listNameKeys, normalisePersonName} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
 import {seatRolesEndingOnLeavingOffice} from './member.ts'
 
@@ -93,7 +93,7 @@ const selectSeatCandidates = (db: Reader, ability: Ability) =>
 /** Officials in service who may be given a seat, found by part of their name. */
 export const searchSeatCandidates = (db: Reader, ability: Ability, text: string, limit: number) =>
   selectSeatCandidates(db, ability)
-    .where(matchesCurrentOfficialText(buildNormalisedSearchText(text)))
+    .where(matchesCurrentOfficialText(text))
     .orderBy('official.sortKey')
     .orderBy('official.id')
     .limit(sql.lit(limit))
@@ -103,7 +103,7 @@ export const searchSeatCandidates = (db: Reader, ability: Ability, text: string,
 export const searchSeatCandidatesByTitle = (db: Reader, ability: Ability, text: string, limit: number) =>
   selectSeatCandidates(db, ability)
     .where('official.positionId', 'is', null)
-    .where(({ref}) => columnMatchesSearch(ref('official.positionTitle'), text))
+    .where(columnsMatchWords(['official.positionTitle'], text))
     .orderBy('official.sortKey')
     .orderBy('official.id')
     .limit(sql.lit(limit))

@@ -2,7 +2,7 @@ import type {Ability, Deps, Reader, Translate} from '#core'
 import {invalidField, once, readJson} from '#lib'
 import {listOfficeHoldersFromRegister, loadUnitDirectoryOnDate, searchPermittedPositions} from '#modules/personnel'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
-import {type Day, fullName} from '#thai'
+import {type Day, fullName, textMatchesWords} from '#thai'
 import {
   type Ctx,
   createChildEntryLoader,
@@ -143,7 +143,7 @@ async function searchPositionOptions(db: Reader, {ability, today, t}: SearchCont
   const inOffice = new Set<string>()
   for (const {office, name} of exOfficioOffices) {
     const label = t(office === 'governor' ? 'committee.governor' : 'committee.chief')
-    if (!name.includes(q) && !label.includes(q)) continue
+    if (!textMatchesWords(`${name} ${label}`, q)) continue
     const [holder] = await holders(office)
     if (holder) inOffice.add(holder.officialId)
     options.push({value: office, label: holder ? `${label} · ${holder.name}` : label})
@@ -152,7 +152,8 @@ async function searchPositionOptions(db: Reader, {ability, today, t}: SearchCont
   for (const {id, number, title, unitName} of posts)
     options.push({value: id, label: `${title} (${number}) · ${unitName}`})
   const leaders = q === '' ? await holders('deputy-governor') : []
-  const units = q === '' ? [] : [...(await loadUnitDirectoryOnDate(db)).values()].filter(({name}) => name.includes(q))
+  const units =
+    q === '' ? [] : [...(await loadUnitDirectoryOnDate(db)).values()].filter(({name}) => textMatchesWords(name, q))
   for (const {id} of units.slice(0, maxUnits))
     leaders.push(...(await holders('unit-head', id)).filter((head) => head.unitId === id))
   const people = q === '' ? [] : await searchSeatCandidatesByTitle(db, ability, q, maxOptions)

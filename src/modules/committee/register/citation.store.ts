@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, type Caller, columnMatchesSearch, type Reader, visible} from '#core'
+import {type Ability, type Caller, columnsMatchWords, type Reader, visible} from '#core'
 import {activeOrderStates} from '#modules/personnel'
 import type {Day} from '#thai'
 import {listItemsHiddenFromTaskOwner} from '../ties.store.ts'
@@ -72,13 +72,7 @@ export async function citableResolutions(
       where('resolution.id', '=', concerning.id ?? '').or('resolution.itemId', 'in', naming),
     )
   }
-  if (text)
-    query = query.where((where) =>
-      where.or([
-        columnMatchesSearch(where.ref('resolution.text'), text),
-        columnMatchesSearch(where.ref('agendaItem.title'), text),
-      ]),
-    )
+  if (text) query = query.where(columnsMatchWords(['resolution.text', 'agendaItem.title'], text))
   return query.orderBy('resolution.id', 'desc').limit(sql.lit(most)).execute()
 }
 

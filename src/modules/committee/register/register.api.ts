@@ -101,7 +101,7 @@ const listResolutions = listOperation({
   summary: 'Resolutions, the latest first, without those of secret items',
   title: 'resolutions.title',
   query: {
-    q: input.text(200).optional().describe('A text to look for.'),
+    q: input.text(200).optional().describe('Words to look for.'),
     committee: committeeParameter,
     kind: input.choice(agendaItemKinds, 'agenda.kind').optional().describe('The type of the agenda item.'),
     after: dateCursorParameter,

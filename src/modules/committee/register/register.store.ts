@@ -71,13 +71,18 @@ function selectResolutions(db: Reader, ability: Ability, question: ResolutionQue
  */
 const dateBatchSizes = [32, 256, 2048]
 
-/** Resolutions that contain this text, the latest first; all of them if it is empty. */
-export function visibleResolutions(
+/** Lists the resolutions that contain all words of any one reading of a search, the latest first. */
+export async function visibleResolutions(
   db: Reader,
   ability: Ability,
-  {text, ...filter}: ResolutionFilter & {text: string; limit?: number},
+  {readings, ...filter}: ResolutionFilter & {readings: readonly string[][]; limit: number},
 ): Promise<ResolutionRow[]> {
-  return text === '' ? selectResolutions(db, ability, filter) : searchResolutionsByKeywords(db, ability, [text], filter)
+  if (readings.some((words) => words.length === 0)) return selectResolutions(db, ability, filter)
+  const found = await Promise.all(readings.map((words) => searchResolutionsByKeywords(db, ability, words, filter)))
+  return [...new Map(found.flat().map((row) => [row.resolvedOn + row.id, row]))]
+    .sort(([a], [b]) => (a < b ? 1 : -1))
+    .slice(0, filter.limit)
+    .map(([, row]) => row)
 }
 
 /** Lists the resolutions that contain all the given search terms, latest first. `from` is the earliest date. */

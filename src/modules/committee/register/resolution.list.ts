@@ -8,6 +8,7 @@ import {
   notApplicable,
   translatedCodes,
 } from '#services/lists'
+import {listSearchReadings} from '#services/search'
 import {createStartDateFinder} from '#services/settings'
 import {buildTranslatedOptions} from '#web'
 import {choiceFilter, idFilter, readFilters} from '#web/fields'
@@ -86,7 +87,7 @@ export const resolutionList = defineList<ResolutionRow>({
     const {deps, ability, query, purpose, t} = request
     const {committee, kind} = readFilters(query, {committee: idFilter, kind: choiceFilter(agendaItemKinds)})
     const filter = {
-      text: query.q?.trim().slice(0, 200) ?? '',
+      readings: await listSearchReadings(deps, ability, query.q?.trim().slice(0, 200) ?? ''),
       ...(committee && {committeeId: committee}),
       ...(kind && {kind}),
       // A program never gets the resolution of a secret item.

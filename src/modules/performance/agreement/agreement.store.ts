@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {
   type Ability,
-  columnMatchesSearch,
+  columnsMatchWords,
   entity,
   lockRow,
   type Reader,
@@ -89,12 +89,7 @@ const selectFilteredAgreements = (
   if (state !== 'all')
     query = state ? query.where('agreement.state', '=', state) : query.where('agreement.state', '<>', 'cancelled')
   if (!text) return query
-  return query.where((where) =>
-    where.or([
-      columnMatchesSearch(where.ref('unit.name'), text),
-      columnMatchesSearch(where.ref('agreement.makerName'), text),
-    ]),
-  )
+  return query.where(columnsMatchWords(['unit.name', 'agreement.makerName'], text))
 }
 
 /**

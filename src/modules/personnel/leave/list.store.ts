@@ -4,7 +4,7 @@ import {type Ability, can, inBatches, preventIndexUse, type Reader, readInBatche
 import {pluckIds} from '#lib'
 import {listChangedRecords} from '#services/api'
 import {holidayCalendar} from '#services/settings'
-import {bangkokDay, buddhistEraYearOffset, buildNormalisedSearchText, type Day, isDay} from '#thai'
+import {bangkokDay, buddhistEraYearOffset, type Day, isDay} from '#thai'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {matchesCurrentOfficialText} from '../official/search/index.ts'
 import {unitOnDaySql} from '../official/unit-on-day.store.ts'
@@ -63,7 +63,7 @@ const selectLeave = (
           ...(to ? [where('fromDay', '<=', to)] : []),
           ...(beginsIn ? [where.between('fromDay', beginsIn.from, beginsIn.to)] : []),
           ...(takenIn ? [where.or(takenIn.map((span, at) => wasTakenIn(span, takenIn[at + 1])))] : []),
-          ...(name ? [matchesCurrentOfficialText(buildNormalisedSearchText(name))] : []),
+          ...(name ? [matchesCurrentOfficialText(name)] : []),
         ]),
       ),
     )

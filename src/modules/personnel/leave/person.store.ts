@@ -1,7 +1,7 @@
 // Loads officials with all the records from which their leave balances are calculated.
 
 import {type Ability, cachedQuery, inBatches, lockRow, type Reader, type Tx, visible} from '#core'
-import {buildNormalisedSearchText, type Day, endOfTime, fullName} from '#thai'
+import {type Day, endOfTime, fullName} from '#thai'
 import {leftServiceStatus, servingElsewhereStatus} from '../official/official-status.ts'
 import {matchesCurrentOfficialText} from '../official/search/index.ts'
 import {mayHaveServedCondition, type StaffPeriod} from '../official/staff.store.ts'
@@ -46,9 +46,7 @@ export const searchLeavePeople = (db: Reader, {q, alsoIds, unitIds, period, offs
     .select(['official.id', 'title', 'firstName', 'surname', 'unitId', 'enteredOn'])
     .where(mayHaveServedCondition(period, unitIds))
     .$if(q !== '', (all) =>
-      all.where(({or, eb}) =>
-        or([matchesCurrentOfficialText(buildNormalisedSearchText(q)), eb('official.id', 'in', ['', ...alsoIds])]),
-      ),
+      all.where(({or, eb}) => or([matchesCurrentOfficialText(q), eb('official.id', 'in', ['', ...alsoIds])])),
     )
     .orderBy('sortKey')
     .orderBy('official.id')

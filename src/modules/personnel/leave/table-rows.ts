@@ -1,7 +1,7 @@
 // Chooses the rows of the leave tables: the people who served in a period, each under the office of that time.
 import {type Ability, can, canAccessAllMatchingRows, type Reader} from '#core'
 import {pluckIds} from '#lib'
-import {addDays, buildNormalisedSearchText, type Day, fullName} from '#thai'
+import {addDays, type Day, fullName, textMatchesWords} from '#thai'
 import {loadFormerOfficialNames} from '../official/moment/moment.names.ts'
 import {loadUnitStays, type UnitStay} from '../official/staff.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
@@ -63,13 +63,11 @@ export const omitLeaveAfterTransfer = (person: OfficialLeaveProfile, {hiddenFrom
         ),
       }
 
-const includesText = (name: string, q: string) => buildNormalisedSearchText(name).includes(buildNormalisedSearchText(q))
-
 /** Finds the officials whose name at the end of a past period matches `q`, if the user may see that former name. */
 async function searchFormerNames(db: Reader, ability: Ability, q: string, period: LeaveDateRange): Promise<string[]> {
   const renamed = await listRenamedOfficials(db)
   const names = await loadFormerOfficialNames(db, pluckIds(renamed), period.to)
-  const matching = renamed.filter(({id}) => includesText(names.get(id) ?? '', q))
+  const matching = renamed.filter(({id}) => textMatchesWords(names.get(id) ?? '', q))
   const stays = await loadUnitStays(db, matching, period)
   return pluckIds(matching).filter((id) =>
     stays.get(id)?.some(({unitId}) => can(ability, 'read', 'Official', {id, unitId}, 'formerNames')),
@@ -104,7 +102,7 @@ export async function loadLeaveTableRows(
     const {id, firstName, surname} = person
     const mayOpen = mayRead(person.unitId, id)
     // The search also matches today's position, which the former agency must not learn in this way.
-    if (!mayOpen && !alsoIds.includes(id) && !includesText(fullName(person), q)) return []
+    if (!mayOpen && !alsoIds.includes(id) && !textMatchesWords(fullName(person), q)) return []
     const formerName = formerNames.get(id)
     const nameIn = (unitId: string) =>
       formerName && can(ability, 'read', 'Official', {id, unitId}, 'formerNames') ? formerName : fullName(person)

@@ -1,6 +1,5 @@
 import {
   type Ability,
-  columnContains,
   entity,
   inBatches,
   insertMany,
@@ -8,6 +7,7 @@ import {
   type Reader,
   readInBatches,
   rowById,
+  searchKeyMatchesWords,
   visible,
   type Writer,
   withEvents,
@@ -250,7 +250,7 @@ export const listOrderLinesPage = (
     .$if(text !== '', (query) =>
       query
         .innerJoin('official', 'official.id', 'personnelOrderLine.officialId')
-        .where(({ref}) => columnContains(ref('official.searchText'), text)),
+        .where(searchKeyMatchesWords('official.searchText', text)),
     )
     .orderBy('place')
     .limit(limit)

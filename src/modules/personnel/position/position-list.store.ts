@@ -1,14 +1,14 @@
 import {type ExpressionBuilder, sql} from 'kysely'
 import {
   type Ability,
-  columnContains,
   type Database,
   type Reader,
   readInBatches,
   runQueryWithCache,
+  searchKeyMatchesWords,
   visible,
 } from '#core'
-import {buildNormalisedSearchText, compareThaiText, type Day, stripThousandsSeparators} from '#thai'
+import {compareThaiText, type Day, stripThousandsSeparators} from '#thai'
 import {inServiceCondition} from '../official/staff.store.ts'
 import type {KeysetCursor, PositionFilter} from './position-list.ts'
 import type {PositionTable} from './tables.ts'
@@ -46,8 +46,7 @@ function filtered(db: Reader, ability: Ability, {filter: {text, ministry, only},
     query = query
       .where((where) => where.not(positionOccupiedCondition(where, today)))
       .where('position.frozen', '=', state === 'frozen' ? 1 : 0)
-  const sought = buildNormalisedSearchText(stripThousandsSeparators(text))
-  return sought === '' ? query : query.where(({ref}) => columnContains(ref('position.searchText'), sought))
+  return text === '' ? query : query.where(searchKeyMatchesWords('position.searchText', stripThousandsSeparators(text)))
 }
 
 const sortColumnOf = ({filter}: PositionListQuery) =>

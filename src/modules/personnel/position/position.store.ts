@@ -5,18 +5,18 @@ import {
   cached,
   cachedQuery,
   canAccessAllMatchingRows,
-  columnContains,
   entity,
   inBatches,
   insertMany,
   preventIndexUse,
   type Reader,
   readInBatches,
+  searchKeyMatchesWords,
   visible,
   type Writer,
 } from '#core'
 import {newId} from '#lib'
-import {bangkokDay, buildNormalisedSearchText, type Day} from '#thai'
+import {bangkokDay, type Day} from '#thai'
 import {leftServiceStatus} from '../official/official-status.ts'
 import {inServiceCondition} from '../official/staff.store.ts'
 import {deriveUnitHeadTitle} from './head-title.ts'
@@ -324,7 +324,7 @@ export const searchPermittedPositions = (
   limit: number,
 ) =>
   selectPermittedPositions(db, ability, action)
-    .where(({ref}) => columnContains(ref('position.searchText'), buildNormalisedSearchText(text)))
+    .where(searchKeyMatchesWords('position.searchText', text))
     .orderBy('position.sortKey')
     .orderBy('position.id')
     .limit(sql.lit(limit))

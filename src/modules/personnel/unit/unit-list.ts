@@ -1,7 +1,7 @@
 // Reads the list of units, with the number of staff in each.
 import type {Ability, Deps} from '#core'
 import {sumCounts} from '#lib'
-import {buildNormalisedSearchText, type Day} from '#thai'
+import {type Day, textMatchesWords} from '#thai'
 import {loadEnteredOfficialCounts} from '../official/entered.store.ts'
 import {resolveOfficialScope} from '../official/list/list.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
@@ -29,6 +29,5 @@ export async function loadOpenUnits(deps: Deps, ability: Ability, on: Day | null
   return {units, people: await countVisibleStaff(deps, ability)}
 }
 
-/** `sought` is normalised search text. */
-export const matchesUnitSearch = ({name, abbreviation}: Unit, sought: string): boolean =>
-  sought === '' || buildNormalisedSearchText(name, abbreviation ?? '').includes(sought)
+export const matchesUnitSearch = ({name, abbreviation}: Unit, search: string): boolean =>
+  search === '' || textMatchesWords(`${name} ${abbreviation ?? ''}`, search)

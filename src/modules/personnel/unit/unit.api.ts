@@ -2,7 +2,6 @@ import {z} from 'zod'
 import {canSome} from '#core'
 import {notFound} from '#lib'
 import {input, listOperation, output} from '#services/api'
-import {buildNormalisedSearchText} from '#thai'
 import {unitKinds, unitsPath} from './unit.ts'
 import {unitDirectory} from './unit-directory.ts'
 import {loadOpenUnits, matchesUnitSearch} from './unit-list.ts'
@@ -40,8 +39,7 @@ export const listUnits = listOperation({
     if (!canSome(ability, 'read', 'Unit')) throw notFound()
     const day = on === today ? null : on
     const {units, people} = await loadOpenUnits(deps, ability, day)
-    const sought = buildNormalisedSearchText(q)
-    const found = new Map(units.filter((unit) => matchesUnitSearch(unit, sought)).map((unit) => [unit.id, unit]))
+    const found = new Map(units.filter((unit) => matchesUnitSearch(unit, q)).map((unit) => [unit.id, unit]))
     const rows = [...(await unitDirectory(deps.db, day ?? undefined)).values()].flatMap(({id, label}) => {
       const unit = found.get(id)
       return unit ? {...unit, label} : []

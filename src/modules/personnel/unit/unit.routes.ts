@@ -2,7 +2,7 @@ import {canSome, type Deps, type Translate} from '#core'
 import {invalid, notFound, orNotFound, sumKnownCounts} from '#lib'
 import {loadTimeline} from '#services/history'
 import {buildListRequest} from '#services/lists'
-import {buildNormalisedSearchText, type Day, readThaiDate} from '#thai'
+import {type Day, readThaiDate} from '#thai'
 import {
   type Ctx,
   idParam,
@@ -121,7 +121,7 @@ function treeOf({units, people, asked: params}: UnitsPageData, t: Translate): Un
   const link = parentColumnByHierarchy[params.tree]
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   const children = Map.groupBy(units, (unit) => (unit[link] !== null && byId.has(unit[link]) ? unit[link] : null))
-  const sought = buildNormalisedSearchText(params.text)
+  const sought = params.text
   const other = params.tree === 'belongs-to' ? 'reportsToId' : 'parentId'
   const nodeOf = (unit: Unit, depth: number): UnitNode | null => {
     const below = sortSiblingUnits(children.get(unit.id) ?? []).flatMap((child) => nodeOf(child, depth + 1) ?? [])

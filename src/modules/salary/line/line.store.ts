@@ -1,11 +1,11 @@
 import {sql} from 'kysely'
 import {
   type Ability,
-  columnContains,
   entity,
   inBatches,
   type Reader,
   readInBatches,
+  searchKeyMatchesWords,
   updateManyRows,
   visible,
   type Writer,
@@ -140,7 +140,7 @@ export async function listSalaryPoolLines(
     .where('poolId', '=', poolId)
     .where('salaryLine.state', 'in', activeStates)
     .$if(verdict !== null, (query) => query.where('verdict', '=', verdict ?? 'eligible'))
-    .$if(text !== '', (query) => query.where(({ref}) => columnContains(ref('official.searchText'), text)))
+    .$if(text !== '', (query) => query.where(searchKeyMatchesWords('official.searchText', text)))
     .orderBy('official.sortKey')
     .orderBy('salaryLine.id')
     .limit(limit)

@@ -3,7 +3,6 @@
 
 import {can, type Deps} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
-import {buildNormalisedSearchText} from '#thai'
 import {
   type Ctx,
   field,
@@ -161,7 +160,7 @@ export function poolRoutes(router: Routes, deps: Deps): void {
         const {verdict = null} = readFilters(query, {verdict: choiceFilter(eligibilityVerdicts)})
         const from = readPageOffset(ctx)
         const rows = await listSalaryPoolLines(deps.db, pool.id, {
-          text: buildNormalisedSearchText(q),
+          text: q,
           verdict,
           offset: from,
           limit: poolPageSize + 1,

@@ -1,6 +1,6 @@
 // All queries on `account`. The password's hash leaves this file only to be compared.
 import {sql} from 'kysely'
-import {type Ability, columnMatchesSearch, type Reader, type Role, rowById, visible, type Writer} from '#core'
+import {type Ability, columnsMatchWords, type Reader, type Role, rowById, visible, type Writer} from '#core'
 import {selectRoleHolders} from '../role-grant/role-grant.store.ts'
 import type {AccountTable} from '../tables.ts'
 import type {AccountSearch} from './account.ts'
@@ -72,13 +72,7 @@ export async function countAccounts(db: Reader, ability: Ability, search: Accoun
 
 function buildSearchQuery(db: Reader, ability: Ability, {q, state, role}: AccountSearch, day: string) {
   let query = db.selectFrom('account').where(visible(ability, 'read', 'Account', 'account'))
-  if (q)
-    query = query.where((where) =>
-      where.or([
-        columnMatchesSearch(sql.ref('account.accountName'), q.toLowerCase()),
-        columnMatchesSearch(sql.ref('account.name'), q),
-      ]),
-    )
+  if (q) query = query.where(columnsMatchWords(['account.accountName', 'account.name'], q))
   if (state) query = query.where('account.closedAt', state === 'open' ? 'is' : 'is not', null)
   if (role) query = query.where('account.id', 'in', selectRoleHolders(db, [role], day))
   return query

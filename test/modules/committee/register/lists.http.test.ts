@@ -80,3 +80,18 @@ test('attendance tells present, substituted, excused and absent members apart, a
   t.regex(total.cells[1].lacks, /6/)
   t.is((await read('in.heldOn=lastFiscalYear')).total, 0, 'December 2569 is in the fiscal year 2570')
 })
+
+test('the register and its workbook match words in any order, abbreviations and quoted phrases', async (t) => {
+  const title = 'การคัดเลือกข้าราชการพลเรือนดีเด่น'
+  const {secretary} = await setUpMeetingWithResolution(t, {title})
+  const counts = {'ข้าราชการ ดีเด่น': 1, 'พัสดุ ดีเด่น': 1, 'ขรก. ดีเด่น': 1, '"': 1, '"ข้าราชการ ดีเด่น"': 0, 'ลูกจ้าง ดีเด่น': 0}
+  for (const [q, count] of Object.entries(counts)) {
+    const query = new URLSearchParams({q})
+    t.is((await secretary.get(`/resolutions?${query}`)).text.includes(title), count > 0, q)
+    t.is(
+      (await downloadWorkbookAsCsv(secretary, `/resolutions/export.xlsx?${query}`)).text.includes(title),
+      count > 0,
+      q,
+    )
+  }
+})

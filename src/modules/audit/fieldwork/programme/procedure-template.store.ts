@@ -1,5 +1,5 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, columnMatchesSearch, entity, type Reader, visible} from '#core'
+import {type Ability, columnsMatchWords, entity, type Reader, visible} from '#core'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {ProcedureTexts} from './procedure.ts'
 import {type LibraryFilter, procedureLibraryPath} from './procedure-template.ts'
@@ -26,12 +26,7 @@ const filterConditions = ({text, subject, withdrawn}: LibraryFilter): Expression
   sql<SqlBool>`${sql.ref('procedureTemplate.withdrawn')} in (${sql.join(listWithdrawnValues(withdrawn))})`,
   ...(subject ? [sql<SqlBool>`${sql.ref('procedureTemplate.subject')} = ${subject}`] : []),
   ...(text
-    ? [
-        sql<SqlBool>`(${columnMatchesSearch(sql.ref('procedureTemplate.subject'), text)} or ${columnMatchesSearch(
-          sql.ref('procedureTemplate.purpose'),
-          text,
-        )} or ${columnMatchesSearch(sql.ref('procedureTemplate.what'), text)})`,
-      ]
+    ? [columnsMatchWords(['procedureTemplate.subject', 'procedureTemplate.purpose', 'procedureTemplate.what'], text)]
     : []),
 ]
 

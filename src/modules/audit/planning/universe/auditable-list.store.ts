@@ -14,7 +14,7 @@ import {
   rawQuery,
   runConcatenatedQuery,
 } from '#core'
-import {listSpellingVariants} from '#thai'
+import {listSearchWords, listSpellingVariants} from '#thai'
 import type {AuditableTable} from '../../tables.ts'
 import type {UniverseCursor, UniverseFilter} from './auditable.ts'
 
@@ -43,7 +43,7 @@ export function buildAuditableListQuery(
   if (kind) conditions.push(['kind = ?', kind])
   if (source) conditions.push(['budget_source = ?', source])
   if (level) conditions.push(riskLevelCondition(level, bounds))
-  if (text) conditions.push(nameCondition(listSpellingVariants(text)))
+  for (const word of listSearchWords(text ?? '')) conditions.push(nameCondition(listSpellingVariants(word)))
   return {unitId, conditions}
 }
 

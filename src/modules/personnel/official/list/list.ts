@@ -2,7 +2,7 @@
 
 import {type Ability, type Action, listPermissionRowFilters, splitRulesIntoBranches} from '#core'
 import {idPattern} from '#lib'
-import {buildNormalisedSearchText, splitTitle, stripThousandsSeparators} from '#thai'
+import {listSearchKeys, splitTitle, stripThousandsSeparators} from '#thai'
 import {collectUnitSubtree} from '../../unit/unit.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
 import {allStatusesFilterValue} from '../official-status.ts'
@@ -136,9 +136,9 @@ function decodeCursor(cursor: string): OfficialListCursor | null {
 
 export type FilteredOfficialScope = Pick<OfficialListQuery, 'units' | 'own' | 'only' | 'text' | 'nowOnly'>
 
-/** The text to look for, without the title before a name, because titles are stored separately. */
+/** The words to look for, without the title before a name, because titles are stored separately. */
 const normaliseSearchText = (text: string): string =>
-  text === '' ? '' : buildNormalisedSearchText(splitTitle(text)?.rest ?? stripThousandsSeparators(text))
+  listSearchKeys(splitTitle(text)?.rest ?? stripThousandsSeparators(text)).join(' ')
 
 /**
  * Restricts the user's scope by the filter: to a unit with its subunits, to the chosen field values, and to the search

@@ -1,16 +1,20 @@
-import type {Writer} from '#core'
+import type {Reader, Writer} from '#core'
 import {officialSearchIndex} from '#services/accounts'
+import {selectLookupWords} from '#services/search'
 import type {OfficialTable} from '../../tables.ts'
 
 type IndexedColumns = Pick<OfficialTable, 'shelf' | 'searchText'>
 
 /**
- * The search index divides officials into numbered groups (buckets). `bucketsFor` returns the buckets that may contain
- * a match for a search term. `writeBuckets` saves the queued index updates, and must run at the end of the transaction.
+ * The search index divides officials into numbered groups (buckets). `bucketsForAll` returns the buckets that may
+ * contain all search terms. `writeBuckets` saves the queued index updates, and must run at the end of the transaction.
  */
-const {note, write: writeBuckets, find: bucketsFor, findAll: bucketsForAll} = officialSearchIndex
+const {note, write: writeBuckets, findAll: bucketsForAll} = officialSearchIndex
 
-export {bucketsFor, bucketsForAll, writeBuckets}
+export {bucketsForAll, writeBuckets}
+
+/** Finds the buckets for search keys with spaces between them, the longest first. */
+export const bucketsFor = (db: Reader, text: string) => bucketsForAll(db, selectLookupWords(text.split(' ')))
 
 /**
  * Queues search index updates for the officials that a transaction writes; `writeBuckets` must run afterwards. `before`

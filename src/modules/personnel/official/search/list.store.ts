@@ -11,7 +11,7 @@ import {
   runConcatenatedQuery,
   type SortedBucketNumbers,
 } from '#core'
-import {englishTitles} from '#thai'
+import {englishTitles, listSearchKeys} from '#thai'
 import {type AsOfAndKnownDates, thaiEndOfDayTimestamp} from '../../entry/entry.ts'
 import {
   inServiceStatusFilterValue,
@@ -49,7 +49,7 @@ export type OfficialListQuery = {
    */
   own: {id: string; within: readonly string[] | null} | null
   only: Partial<Record<OfficialFilterColumn, string>>
-  /** A part of a name, position title or position number, as a search key; '' for no search. */
+  /** Parts of a name, position title or position number, as search keys with spaces between; '' for no search. */
   text: string
   /** Whether the search leaves out former names. */
   nowOnly?: boolean
@@ -157,7 +157,7 @@ function runListQuery<R extends OfficialListCursor>(
   // just one page.
   const isGathered = Boolean(buckets) || (walks.length > 1 && isDatabaseServer(db))
   const joinsEarly = !isGathered || view.where.leads || only.length > 0 || isInService
-  const shape = `${view.name}|${view.where.text}|${isDatabaseServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${isInService}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${buckets?.length}|${from !== null}|${back}|${limit}`
+  const shape = `${view.name}|${view.where.text}|${isDatabaseServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${isInService}|${splitKeys(text).length}|${question.nowOnly}|${buckets?.length}|${from !== null}|${back}|${limit}`
   const query = cachedConcatenatedQuery(shape, () => {
     const direction = back ? ' desc' : ''
     const order = `order by sortKey${direction}, id${direction} limit ${limit}`
@@ -218,9 +218,15 @@ const placeholders = ({length}: {length: number}): string => Array(length).fill(
  */
 const beforeFormer = "between 1 and instr(concat(official.search_text, ' '), ' ')"
 
-/** Officials whose present name, position title or position number contains the text. */
-export const matchesCurrentOfficialText = (text: string) =>
-  sql<SqlBool>`instr(official.search_text, ${text}) ${sql.raw(beforeFormer)}`
+/** Officials whose present name, position title or position number contains every word of a search. */
+export function matchesCurrentOfficialText(search: string) {
+  const matches = listSearchKeys(search).map(
+    (word) => sql`instr(official.search_text, ${word}) ${sql.raw(beforeFormer)}`,
+  )
+  return sql<SqlBool>`(${sql.join([sql`1 = 1`, ...matches], sql` and `)})`
+}
+
+const splitKeys = (text: string): string[] => text.split(' ').filter(Boolean)
 
 const conditionsOf = (question: OfficialListQuery, only: OfficialFilterColumn[], view: Conditions): string[] => {
   const {text, nowOnly, from, back} = question
@@ -230,7 +236,7 @@ const conditionsOf = (question: OfficialListQuery, only: OfficialFilterColumn[],
     ...(view.where.text === '' ? [] : [view.where.text]),
     ...only.map((kind) => `${view.kinds[kind]} = ?`),
     ...(question.only.status === inServiceStatusFilterValue ? [isNotGone] : []),
-    ...(text === '' ? [] : [`instr(official.search_text, ?) ${nowOnly ? beforeFormer : '> 0'}`]),
+    ...splitKeys(text).map(() => `instr(official.search_text, ?) ${nowOnly ? beforeFormer : '> 0'}`),
     ...(from ? [`official.sort_key ${beyond}= ? and (official.sort_key ${beyond} ? or official.id ${beyond} ?)`] : []),
   ]
 }
@@ -241,7 +247,7 @@ function sharedValues(
   {where}: Conditions,
 ): unknown[] {
   const values = [...where.values, ...only.map((kind) => chosen[kind])]
-  if (text !== '') values.push(text)
+  values.push(...splitKeys(text))
   if (from) values.push(from.sortKey, from.sortKey, from.id)
   return values
 }

@@ -2,16 +2,17 @@ import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely
 import {
   type Ability,
   cachedQuery,
-  columnContains,
   columnMatchesSearch,
+  columnsMatchWords,
   type Database,
   type Reader,
   readInBatches,
   type SqlCondition,
+  searchKeyMatchesWords,
   visible,
 } from '#core'
 import {pluckIds} from '#lib'
-import {buildNormalisedSearchText, normaliseIdentifierNumber} from '#thai'
+import {normaliseIdentifierNumber} from '#thai'
 import {loadOfficialNames} from '../../official/official-records.store.ts'
 import type {KeysetCursor} from '../../position/position-list.ts'
 import {selectCancellations} from '../order.store.ts'
@@ -42,17 +43,14 @@ function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: 
   if (officialId !== null) query = query.where((where) => namesAnyOf(db, ability, where, [officialId]))
   if (text === '') return query
   // Treat text without letters as an order number only, because searching people by it would match position numbers.
-  const person = /\p{L}/u.test(text) ? buildNormalisedSearchText(text) : ''
+  const mayBeName = /\p{L}/u.test(text)
   return query.where((where) => {
-    const found: Expression<SqlBool>[] = [
-      columnMatchesSearch(where.ref('subject'), text),
-      ...numberCondition(text, where),
-    ]
+    const found: Expression<SqlBool>[] = [columnsMatchWords(['subject'], text), ...numberCondition(text, where)]
     const people = db
       .selectFrom('official')
       .select('official.id')
-      .where(({ref}) => columnContains(ref('official.searchText'), person))
-    if (person !== '') found.push(namesAnyOf(db, ability, where, people))
+      .where(searchKeyMatchesWords('official.searchText', text))
+    if (mayBeName) found.push(namesAnyOf(db, ability, where, people))
     return where.or(found)
   })
 }

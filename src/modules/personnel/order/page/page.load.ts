@@ -10,7 +10,7 @@ import {
 import {listFileViewsForUser} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {formatSignerNote, loadSignerNotes} from '#services/signatures'
-import {buildNormalisedSearchText, type Lang} from '#thai'
+import type {Lang} from '#thai'
 import {callout, loadRecordPanels} from '#web'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {getAnnexColumnsForAction} from '../annex/annex.ts'
@@ -63,7 +63,7 @@ export async function loadOrderPage(
   const listed = cancelled ?? order
   const lines = await listOrderLinesPage(db, listed.id, {
     ...params,
-    text: buildNormalisedSearchText(params.q),
+    text: params.q,
     limit: orderLinesPerPage + 1,
   })
   const problems = await problemsNow(deps, order)
