@@ -28,8 +28,11 @@ async function open(holder) {
     const data = await answer.arrayBuffer()
     // The Content Security Policy does not allow WebAssembly.
     const pdf = await getDocument({data, useWasm: false, useSystemFonts: true, verbosity: 0}).promise
+    // Placeholders have numbers where only some pages are drawn.
+    const chosen = Array.from(holder.querySelectorAll('[data-number]'), ({dataset}) => Number(dataset.number))
     const sheets = []
-    for (let number = 1; number <= pdf.numPages; number++) sheets.push(sheetOf(await pdf.getPage(number)))
+    for (const number of chosen.length > 0 ? chosen : Array.from({length: pdf.numPages}, (_, at) => at + 1))
+      sheets.push(sheetOf(await pdf.getPage(number)))
     if (places.length !== sheets.length) holder.replaceChildren(...sheets)
     else
       for (const [at, place] of places.entries())
@@ -89,6 +92,6 @@ const opener = new IntersectionObserver((entries) => {
 
 for (const holder of document.querySelectorAll('[data-pdf]')) {
   const details = holder.closest('details')
-  if (details.open) opener.observe(holder)
+  if (!details || details.open) opener.observe(holder)
   else details.addEventListener('toggle', () => opener.observe(holder), {once: true})
 }

@@ -2,9 +2,10 @@
 // time and memory limits.
 import {Refusal} from '#lib'
 import type {PublishableKind} from '#lib/file-kinds'
-import {runInWorker} from '#lib/sheets'
+import {createWorkerQueue, runInWorker} from '#lib/sheets'
 import type {CombinedPdfDefinition, PdfInspectionResult, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
 import type {ImportedPdfOrPicture} from './examine.ts'
+import {type FlowPages, flowLimits} from './flow/flow.ts'
 import type {PdfWorkerTask} from './pdf.worker.ts'
 import {pdfWorkerLimits, pdfWorkerUrl} from './pdf-thread.ts'
 import type {PublicCopy} from './public-copy/findings.ts'
@@ -19,7 +20,7 @@ export type {
 } from './book.ts'
 export {type ConversionFailure, convertToPdf, listMissingLibreOfficeComponents} from './convert.ts'
 export type {TextStyle} from './text-outline.ts'
-export type {ImportedPdfOrPicture}
+export type {FlowPages, ImportedPdfOrPicture}
 
 /** Loads the fonts, which takes too long for the thread that serves pages. */
 export const loadTextOutlines = () => import('./text-outline.ts')
@@ -57,6 +58,36 @@ export const makePublicCopyInWorker = (publicFile: Uint8Array, kind: Publishable
       return {obstacles: [{cause: 'unreadable', place: ''}]}
     },
   )
+
+/** A reader must not wait behind an import or a book. */
+const runForReader = createWorkerQueue()
+const maxWaitingReaders = 40
+let waitingReaders = 0
+let lastReading: Promise<unknown> = Promise.resolve()
+
+/**
+ * Reads the visible text of a file in a worker thread. A file is loaded only in its turn, and has no text if it exceeds
+ * the limits. Returns null if too many files are waiting.
+ */
+export async function readFlowInWorker(
+  kind: 'pdf' | 'docx',
+  load: () => Promise<Uint8Array | null>,
+): Promise<FlowPages | null> {
+  if (waitingReaders >= maxWaitingReaders) return null
+  waitingReaders += 1
+  const reading = lastReading.then(async () => {
+    const flowFile = await load()
+    if (!flowFile || flowFile.length > flowLimits.megabytes * 1024 * 1024) return []
+    return runForReader<PdfWorkerTask, never, FlowPages>(
+      pdfWorkerUrl,
+      {flowFile, kind},
+      undefined,
+      pdfWorkerLimits,
+    ).catch(() => [])
+  })
+  lastReading = Promise.allSettled([reading]).then(() => (waitingReaders -= 1))
+  return reading
+}
 
 /** Counts the pages that each section's content takes in a book. */
 export const countPdfSectionPagesInWorker = (contents: PdfSection['content'][]): Promise<number[]> =>

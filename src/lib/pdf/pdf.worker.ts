@@ -4,6 +4,9 @@ import {countSectionPages, renderCombinedPdf} from './bind.ts'
 import type {CombinedPdfDefinition, PdfInspectionResult, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
 import {prepareForConversion} from './convert-source.ts'
 import {examinePdfOrPicture, type ImportedPdfOrPicture} from './examine.ts'
+import type {FlowPages} from './flow/flow.ts'
+import {readPdfFlow} from './flow/pdf.ts'
+import {readWordFlow} from './flow/word.ts'
 import {type ExternalLinkRemovalResult, removeLinks} from './links/remove-links.ts'
 import type {PublicCopy} from './public-copy/findings.ts'
 import {makePublicCopy} from './public-copy/public-copy.ts'
@@ -13,6 +16,7 @@ export type PdfWorkerTask =
   | {foreign: readonly ImportedPdfOrPicture[]}
   | {officeFile: Uint8Array; extension: string}
   | {publicFile: Uint8Array; kind: PublishableKind}
+  | {flowFile: Uint8Array; kind: 'pdf' | 'docx'}
   | {book: CombinedPdfDefinition; files: Uint8Array[]}
   | {contents: PdfSection['content'][]}
   | {bound: Omit<UnstampedPdf, 'body'>; stamps: PdfStampTexts}
@@ -23,7 +27,7 @@ console.warn = () => {}
 await serveWorkerTasks<
   PdfWorkerTask,
   PdfInspectionResult | 'begun' | number,
-  UnstampedPdf | Uint8Array | ExternalLinkRemovalResult | PublicCopy | number[] | null
+  UnstampedPdf | Uint8Array | ExternalLinkRemovalResult | PublicCopy | FlowPages | number[] | null
 >(
   async (task, send) => {
     if ('officeFile' in task) {
@@ -32,6 +36,10 @@ await serveWorkerTasks<
       return source ? removeLinks(source, task.extension) : 'unfaithful'
     }
     if ('publicFile' in task) return makePublicCopy(task.publicFile, task.kind)
+    if ('flowFile' in task)
+      return (task.kind === 'pdf' ? readPdfFlow(task.flowFile) : Promise.all([readWordFlow(task.flowFile)])).catch(
+        () => [],
+      )
     if ('book' in task) return renderCombinedPdf(task.book, task.files, send)
     if ('contents' in task) return countSectionPages(task.contents)
     if ('bound' in task) return buildPdfStampsAndTrailer(task.bound, task.stamps)

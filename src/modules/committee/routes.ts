@@ -17,6 +17,7 @@ import {proposalRoutes} from './offer/proposal.routes.ts'
 import {oversightLetterRoutes} from './oversight/letter.routes.ts'
 import {oversightRoutes} from './oversight/oversight.routes.ts'
 import {remarkRoutes} from './oversight/remark.routes.ts'
+import {enclosureReaderRoutes} from './pack/enclosure-reader.routes.ts'
 import {packRoutes} from './pack/pack.routes.ts'
 import {proceedingsRoutes} from './proceedings/proceedings.routes.ts'
 import {questionRoutes} from './question/question.routes.ts'
@@ -42,6 +43,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   agendaAttachmentRoutes(router, deps)
   packRoutes(router, deps)
   packPageRoutes(router, deps)
+  enclosureReaderRoutes(router, deps)
   privateNoteRoutes(router, deps)
   itemCopyRoutes(router, deps)
   questionRoutes(router, deps)

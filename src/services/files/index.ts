@@ -63,7 +63,7 @@ export {
 export {listEarlierFileVersions, listLatestFileVersions, replaceFile} from './replace-file.ts'
 export {retitleFile} from './retitle-file.ts'
 export {encryptRecordFiles} from './seal-files.ts'
-export {sendFile, sendPublicCopy} from './send-file.ts'
+export {recordFileDownload, sendFile, sendPublicCopy} from './send-file.ts'
 export {completeStreamedFile, storeFileStream} from './stream-file.ts'
 export type {FileTable} from './tables.ts'
 

@@ -15,7 +15,7 @@ export async function sendFile(
   confidential: boolean,
   {name = readFileName(deps, file), asPdf}: {name?: string; asPdf?: Uint8Array} = {},
 ): Promise<void> {
-  if (confidential || file.sealed) await recordDownload(ctx, deps, file)
+  if (confidential || file.sealed) await recordFileDownload(ctx, deps, file)
   const content = asPdf ? [asPdf] : streamFileContent(deps, file.id)
   sendContent(
     ctx,
@@ -44,7 +44,7 @@ function sendContent(
   ctx.body = Readable.from(content)
 }
 
-const recordDownload = (ctx: Ctx, deps: Deps, {id, name, sealed, subject, subjectId, unitId}: FileTable) =>
+export const recordFileDownload = (ctx: Ctx, deps: Deps, {id, name, sealed, subject, subjectId, unitId}: FileTable) =>
   recordReadAccess(deps, ctx.state.caller, async (tx) =>
     tx.record({
       type: 'files.file.downloaded',

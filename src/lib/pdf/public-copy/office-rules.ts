@@ -8,7 +8,7 @@ import {findAncestor, inspectCrop, readAttribute, walkXml, type XmlElement, type
 export const hasFlag = (element: XmlElement, name: string): boolean => isXmlTrue(readAttribute(element, name) ?? null)
 
 /** Whether one of Word's switches, such as `vanish`, is on. It is unless its value says otherwise. */
-const isOn = (element: XmlElement) => isXmlTrue(readAttribute(element, 'val') ?? 'on')
+export const isOn = (element: XmlElement) => isXmlTrue(readAttribute(element, 'val') ?? 'on')
 
 /** Lists the ids of the Word styles that hide their text, directly or through the style on which they are based. */
 export function listHiddenWordStyles(xml: string): Set<string | undefined> {
@@ -33,7 +33,7 @@ export function listHiddenWordStyles(xml: string): Set<string | undefined> {
 const trackedChanges = /^(ins|del|moveFrom|moveTo|cell(Ins|Del|Merge)|(\w+Pr(Ex)?|numbering)Change)$/
 const hiddenText = {cause: 'hiddenText'} as const
 
-function markHiddenText(element: XmlElement, hiddenStyles: ReadonlySet<string | undefined>): void {
+export function markHiddenText(element: XmlElement, hiddenStyles: ReadonlySet<string | undefined>): void {
   const {name, parent} = element
   const owner = parent?.parent
   if (name === 'body' && hiddenStyles.has(undefined)) element.hides = hiddenText

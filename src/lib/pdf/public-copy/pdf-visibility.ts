@@ -2,7 +2,7 @@
 import {type PDFDocument, PDFRawStream} from '@cantoo/pdf-lib'
 import {getDocumentProxy} from 'unpdf'
 import {getPdfEntry, readPdfString} from '../objects.ts'
-import {hasNoContrast, unknownColour} from './colours.ts'
+import {hasContent, hasNoContrast, unknownColour} from './colours.ts'
 import type {Findings} from './findings.ts'
 import {type Area, type Character, listPageMarks, type Outline, type Point} from './pdf-marks.ts'
 
@@ -14,7 +14,7 @@ const bandHeight = 10
 const isInBox = ([left = 0, bottom = 0, right = 0, top = 0]: number[], [x, y]: Point) =>
   x >= left && x <= right && y >= bottom && y <= top
 
-function isInOutline({polygons, isEvenOdd, box}: Outline, point: Point): boolean {
+export function isInOutline({polygons, isEvenOdd, box}: Outline, point: Point): boolean {
   if (!isInBox(box, point)) return false
   const [x, y] = point
   let winding = 0
@@ -37,30 +37,37 @@ function createConcealmentTest(areas: readonly Area[]): (character: Character) =
         ),
       )
       .filter(({outlines}) => outlines.every((outline) => isInOutline(outline, point)))
-  return ({points, colour, size, clips, areasBefore}) =>
+  return ({points, colour, mode, size, clips, areasBefore}) =>
     size <= maxTextSize &&
     points.every((point) => {
       const here = listAreasAt(point)
       // A picture does not count as a cover, because scanners put the recognised text behind the scan.
       const isCovered = here.some((area) => area.order >= areasBefore && area.colour !== unknownColour)
       const fill = here.findLast(({order}) => order < areasBefore)?.colour
+      // The other modes draw an outline, or the invisible text that recognition adds to a scan.
+      const text = mode === 0 ? colour : unknownColour
       // A spreadsheet clips text that is too long for its cell.
-      return (isCovered || hasNoContrast({text: colour, fill})) && clips.every((clip) => isInOutline(clip, point))
+      return (isCovered || hasNoContrast({text, fill})) && clips.every((clip) => isInOutline(clip, point))
     })
 }
 
-/** Inspects `pdf`, whose pictures become single pixels so that they need not be decoded. */
-export async function refuseInvisibleText(pdf: PDFDocument, findings: Findings): Promise<void> {
+/** Opens `pdf` in PDF.js. Its pictures become single pixels, so that they need not be decoded. */
+export async function openWithoutPictures(pdf: PDFDocument) {
   const {context} = pdf
   const pixel = {Subtype: 'Image', Width: 1, Height: 1, BitsPerComponent: 8, ColorSpace: 'DeviceGray'}
   for (const [ref, object] of context.enumerateIndirectObjects())
     if (object instanceof PDFRawStream && readPdfString(getPdfEntry(object.dict, 'Subtype')) === 'Image')
       context.assign(ref, context.stream('0', pixel))
-  const proxy = await getDocumentProxy(await pdf.save(), {verbosity: 0})
+  return getDocumentProxy(await pdf.save(), {verbosity: 0})
+}
+
+export async function refuseInvisibleText(pdf: PDFDocument, findings: Findings): Promise<void> {
+  const proxy = await openWithoutPictures(pdf)
   try {
     for (let number = 1; number <= proxy.numPages; number += 1) {
       const page = await proxy.getPage(number)
-      const {characters, areas} = await listPageMarks(page)
+      const {characters: all, areas} = await listPageMarks(page)
+      const characters = all.filter(({text}) => hasContent(text))
       if (characters.some(({points}) => !points.some((point) => isInBox(page.view, point))))
         findings.refuse('textOffPage', String(number))
       if (characters.some(createConcealmentTest(areas))) findings.refuse('concealedText', String(number))

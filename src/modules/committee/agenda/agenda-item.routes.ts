@@ -27,6 +27,7 @@ import {findItemPathToReview, offeredItemTexts} from '../offer/offer.texts.ts'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {lockProceedings} from '../proceedings/proceedings.actions.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
+import {buildEarlierDecisions} from '../resolution/earlier-decisions.page.ts'
 import {listResolutionBallots, listResolutionTasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {buildAgendaChangesNotice} from './agenda-change.page.ts'
@@ -210,11 +211,21 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   const tied = await buildConflictOfInterestNotice(deps, sitting, item, reader)
   const now = row.state === 'open' ? buildLiveMeetingStatus(sitting, reader) : null
   const earlierNotes = await listEarlierDiscussionNotes(deps.db, item, reader)
+  const earlierDecisions = await buildEarlierDecisions(deps.db, {row, item}, reader)
   const hasMatter = Boolean(item.background || item.annex || details.minutes) || earlierNotes.length > 0
   const changedSource = await findItemPathToReview(deps, caller.ability, [item])
   const annexChange = await buildAnnexChangeNotice(deps.db, caller.ability, item, reader.t)
   const page = agendaItemPage(details, reader)
-  show(ctx, deps, 'committee/agenda/show', {...page, tied, now, earlierNotes, hasMatter, changedSource, annexChange})
+  show(ctx, deps, 'committee/agenda/show', {
+    ...page,
+    tied,
+    now,
+    earlierNotes,
+    earlierDecisions,
+    hasMatter,
+    changedSource,
+    annexChange,
+  })
 }
 
 export function interestDeclarationRoutes(router: Routes, deps: Deps): void {

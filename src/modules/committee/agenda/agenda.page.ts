@@ -7,7 +7,12 @@ import {agendaItemBadge, describeItemOutcome, findPendingMinutesConfirmationPath
 import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
 import {agendaItemPath, agendaParts} from './agenda-item.ts'
-import {enclosurePageAnchor, formatItemPageRanges, getPageLabelsUnlessWithdrawn} from './pack-page.ts'
+import {
+  enclosurePageAnchor,
+  enclosureReaderPath,
+  formatItemPageRanges,
+  getPageLabelsUnlessWithdrawn,
+} from './pack-page.ts'
 import {formatWithheldItemsNote} from './withheld-item.ts'
 
 export function buildAgendaSections(
@@ -53,6 +58,7 @@ function buildItemRow(file: FullMeetingData, item: AgendaItemTable, canEdit: boo
       .map((paper) => ({
         ...paper,
         packPages: formatPageRange(getPageLabelsUnlessWithdrawn(item, file.pageLabels).get(paper.id)),
+        reader: enclosureReaderPath(item, paper.id),
         firstPage: `${path}#${enclosurePageAnchor(paper.id, 0)}`,
       })),
     minutes: file.minutesLinks.get(item.id) ?? null,

@@ -15,7 +15,12 @@ import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {agendaItemSubject, formatEnclosureNumber} from './agenda-item.ts'
-import {enclosurePageAnchor, formatEnclosurePage, getPageLabelsUnlessWithdrawn} from './pack-page.ts'
+import {
+  enclosurePageAnchor,
+  enclosureReaderPath,
+  formatEnclosurePage,
+  getPageLabelsUnlessWithdrawn,
+} from './pack-page.ts'
 
 export async function buildEnclosureModels(
   deps: Deps,
@@ -44,6 +49,7 @@ export async function buildEnclosureModels(
       title: number
         ? `${formatEnclosureNumber(item, number, at)} ${readFileDisplayTitle(deps, file)}`
         : readFileDisplayTitle(deps, file),
+      reader: enclosureReaderPath(item, file.id),
       packPages: formatPageRange(labels.get(file.id)),
       sheets: Array.from({length: picture ? 1 : pages}, (_, page) => ({
         anchor: enclosurePageAnchor(file.id, page),

@@ -5,6 +5,7 @@ import {buildNormalisedSearchText} from '#thai'
 import {meetingPath} from '../meeting/meeting.ts'
 import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
+import {agendaItemPath} from './agenda-item.ts'
 
 /** The page numbers in a meeting pack, keyed by section ID (such as an item or a file). */
 export type PageLabels = ReadonlyMap<string, readonly string[]>
@@ -14,6 +15,9 @@ export const goToPagePath = (meetingId: string): string => `${meetingPath(meetin
 /** Builds the model of the view `_go-to-page`. Returns null while the pack has no page numbers. */
 export const buildGoToPageForm = (meetingId: string, labels: PageLabels, typed = '') =>
   labels.size > 0 ? {action: goToPagePath(meetingId), typed} : null
+
+export const enclosureReaderPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>, fileId: string): string =>
+  `${agendaItemPath(item)}/papers/${fileId}/text`
 
 /** Returns the HTML anchor of one page of an enclosure. `at` counts from 0. */
 export const enclosurePageAnchor = (fileId: string, at: number): string => `paper-${fileId}-${at + 1}`

@@ -59,6 +59,7 @@ export const meetingRouteAccess: Record<string, RouteAccess> = {
   'GET /meetings/:id/notes': follows,
   'POST /meetings/:id/changes/seen': follows,
   'GET /meetings/:id/page': follows,
+  'GET /meetings/:id/items/:item/papers/:file/text': follows,
   'GET /meetings/:id/items/:item/papers/titles': keeps,
   'POST /meetings/:id/items/:item/papers/titles': keeps,
   'GET /meetings/:id/items/:item/papers/:file/replacement': keeps,
