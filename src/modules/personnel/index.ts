@@ -43,6 +43,7 @@ import {alertOnOversightOfficerChanges} from './official/overseer.actions.ts'
 import {writeBuckets} from './official/search/index.ts'
 import {createOrderAnnexImportHandler} from './order/annex/annex.actions.ts'
 import {orderAgendaProposalKind} from './order/draft/draft.offer.ts'
+import {followStaffCategory} from './order/draft/draft.proposal.ts'
 import {followDraftSources, followOrderCitations} from './order/draft/draft.sources.ts'
 import {applyOrders} from './order/effect/effect.actions.ts'
 import {retryHeldOrders} from './order/effect/effect.hold.actions.ts'
@@ -334,6 +335,7 @@ export const personnel: Module = {
     retryHeldOrders,
     followDraftSources,
     followOrderCitations(deps),
+    followStaffCategory,
     followUnpaidLeaveSources(deps),
   ],
   nav,

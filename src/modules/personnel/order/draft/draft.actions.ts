@@ -16,12 +16,35 @@ import {encryptOrderScans} from '../secret-scans.ts'
 import {assertValidOrderSigner} from '../signer.actions.ts'
 import type {OrderTable} from '../tables.ts'
 import type {NewOrder, OrderHeading, RecordedOrder} from './draft.fields.ts'
+import {proposeOrderHeading} from './draft.proposal.ts'
 
 type Head = NewOrder & Partial<RecordedOrder>
 
-/** Creates a draft of the province's own order. @throws Refusal forbidden; invalid at `correctsOrderId` */
-export const draftOrder = (tx: Tx, provinceId: string, issuer: string, input: NewOrder): Promise<string> =>
-  createDraft(tx, provinceId, {origin: 'own', issuer, orderedBy: 'governor'}, input)
+/** `personnelType` is that of the order's people, if they are known. */
+type NewOwnOrder = Omit<NewOrder, 'subject'> & {subject: string | null; personnelType?: string | undefined}
+
+/**
+ * Creates a draft of the province's own order. A blank subject or authority takes that of `proposeOrderHeading`.
+ * @throws Refusal forbidden; invalid at `correctsOrderId`
+ */
+export async function draftOrder(
+  tx: Tx,
+  provinceId: string,
+  issuer: string,
+  {personnelType, ...input}: NewOwnOrder,
+): Promise<string> {
+  const original = await requireUndoneOrder(tx, input)
+  const proposed = await proposeOrderHeading(tx.db, provinceId, {kind: input.kind, personnelType, original})
+  const cites = input.cites || proposed.cites
+  const isProposed = cites === proposed.cites && proposed.delegationCited !== null
+  const heading = {
+    ...input,
+    subject: input.subject || proposed.subject,
+    cites,
+    delegationCited: input.delegationCited ?? (isProposed ? proposed.delegationCited === 1 : null),
+  }
+  return createDraft(tx, provinceId, {origin: 'own', issuer, orderedBy: 'governor'}, heading)
+}
 
 /**
  * Creates a draft from an order that a ministry or department issued on paper. The user then adds the affected

@@ -22,7 +22,6 @@ import {parseRequestedOfficialId} from '../line/line.ts'
 import {findProvinceForDraftingOrders, orders} from '../order.store.ts'
 import {
   appointmentOrderActions,
-  formatOrderNumber,
   isDepartureAction,
   type OrderAction,
   type OrderKind,
@@ -48,6 +47,7 @@ import {
   validateCorrectedOrderChoice,
   validateOrderNumberYear,
 } from './draft.fields.ts'
+import {proposeOrderHeading} from './draft.proposal.ts'
 import {listResolutionsForOrder} from './draft.resolutions.ts'
 
 const entryFields = {...allOrderLineFields, ...unusualValueConfirmationFields}
@@ -83,9 +83,10 @@ export function newOrderRoutes(router: Routes, deps: Deps): void {
     widgets: async (context: NewOrderContext, t: Translate, ctx: Ctx): Promise<object> => ({
       ...(await loadOrderHeadingWidgets(deps, context.province.id, ctx, context.original)),
       ...(context.entry && (await buildEntryWidgets(context.entry, t))),
+      ...(origin === 'own' && (await buildProposalWidgets(deps, context, t))),
       resolutionId: await buildResolutionWidget(context, t),
     }),
-    values: (context: NewOrderContext) => loadInitialValues(context),
+    values: (context: NewOrderContext) => loadInitialValues(deps, context, origin),
     suggest: ({kind, official}: NewOrderContext) => (kind === 'retire' ? {effectiveOn: official?.retiresOn} : null),
     page: (context: NewOrderContext, t: Translate) => buildEntryPageOptions(context, origin, t),
     async model(_: NewOrderContext, shown: FormViewContext) {
@@ -127,7 +128,10 @@ export function newOrderRoutes(router: Routes, deps: Deps): void {
 
   form('draft', {
     ...newAt(ordersPath, 'own'),
-    fields: newFields,
+    fields: {
+      ...newFields,
+      subject: field.text(200, {label: 'order.subject', help: 'order.proposed.subject', optional: true}),
+    },
     check: (input, {entry}) => [
       ...validateCorrectedOrderChoice(input),
       ...validateNeededLineFields(entry?.action, input),
@@ -137,7 +141,8 @@ export function newOrderRoutes(router: Routes, deps: Deps): void {
       const id = await draftOrder(tx, context.province.id, context.province.name, {
         kind: input.kind,
         copyOriginal: input.copyOriginal,
-        ...pickOrderHeadingValues(input),
+        ...pickOrderHeadingValues({...input, subject: input.subject ?? ''}),
+        personnelType: context.official?.personnelType,
         ...(await citeResolution(tx, input.resolutionId)),
       })
       return addEntry(tx, id, context, input.official, ctx)
@@ -211,24 +216,41 @@ type NewOrderContext = Awaited<ReturnType<typeof loadNewOrderContext>>
 const describeOrder = (kind: OrderKind, official: OfficialRow, t: Translate): string =>
   `${formatOrderKind(kind, kind === 'instate' && official.status === leftServiceStatus && !isNotAppointed(official), t)} ${fullName(official)}`
 
-/** Proposes the heading of an order that corrects or cancels the original. The subject is in Thai for every reader. */
+const proposeHeading = ({db}: Deps, {province, official, original}: NewOrderContext, kind: OrderKind) =>
+  proposeOrderHeading(db, province.id, {kind, personnelType: official?.personnelType, original})
+
+/** Makes the choice of a kind fill in its subject and authority, and says which authorities are not confirmed. */
+async function buildProposalWidgets(deps: Deps, context: NewOrderContext, t: Translate) {
+  const kinds = context.entry ? [context.entry.action] : orderKinds
+  const proposals = await Array.fromAsync(kinds, async (kind) => ({
+    kind,
+    ...(await proposeHeading(deps, context, kind)),
+  }))
+  const unconfirmed = proposals.filter((each) => each.isUnconfirmed).map(({kind}) => formatOrderKind(kind, false, t))
+  const fills = Object.fromEntries(proposals.map(({kind, subject, cites}) => [kind, {subject, cites: cites ?? ''}]))
+  const help = unconfirmed.length > 0 ? 'order.proposed.unconfirmedCites' : 'order.proposed.cites'
+  return {cites: {help, values: {kinds: unconfirmed.join(', ')}}, ...(!context.entry && {kind: {fills}})}
+}
+
+/** Proposes what an order that corrects or cancels the original shares with it. */
 const proposeUndoingHeading = (kind: OrderKind, original: OrderTable) => ({
   correctsOrderId: original.id,
-  subject: `${kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'}คำสั่ง${original.issuer} ที่ ${formatOrderNumber(original)}`,
   ...(kind === 'correct' && {effectiveOn: original.effectiveOn}),
   issuer: original.issuer,
   orderedBy: original.orderedBy,
   secret: original.secret === 1,
 })
 
-async function loadInitialValues({kind, official, entry, original, resolutionId, resolutions}: NewOrderContext) {
+async function loadInitialValues(deps: Deps, context: NewOrderContext, origin: OrderOrigin) {
+  const {kind, official, entry, original, resolutionId, resolutions} = context
+  const proposed = kind && (await proposeHeading(deps, context, kind))
   const cited = (await resolutions()).find(({id, awaitedKind}) =>
     resolutionId === null ? awaitedKind === kind : id === resolutionId,
   )
   return {
     ...emptyOrderComplianceAnswers,
     copyOriginal: 'yes',
-    ...(kind && {kind}),
+    ...(proposed && {kind, subject: proposed.subject, cites: origin === 'own' ? proposed.cites : null}),
     ...(kind && original && proposeUndoingHeading(kind, original)),
     ...(kind &&
       official && {

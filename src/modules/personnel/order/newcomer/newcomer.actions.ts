@@ -1,4 +1,4 @@
-import {type Tx, translator} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, invalidField, type Keys, type Problem, Refusal} from '#lib'
 import {formatDay} from '#thai'
 import type {OfficialFormBody} from '../../official/change/index.ts'
@@ -14,10 +14,7 @@ import {listProblemsPreventingEntry} from '../effect/effect.ts'
 import {addOrderLine, requireOrderLineAction} from '../line/line.actions.ts'
 import {blankOrderLine} from '../line/line.ts'
 import {lockDraftOrder} from '../order.actions.ts'
-import {hiringSubject} from '../paper/paper.people.ts'
-import {contractStaffCategory} from '../renewal/renewal.ts'
 import {type AppointmentInput, type NewcomerInput, newcomerPersonFields} from './newcomer.fields.ts'
-import {findLastAppointmentAuthority} from './newcomer.store.ts'
 
 /** A submitted form: its parsed fields, and the raw body from which the person's details are read. */
 type Submitted<Input> = {input: Input; body: OfficialFormBody}
@@ -41,13 +38,13 @@ export async function draftAppointment(
 ): Promise<string> {
   const {positionId, effectiveOn, preamble, cites} = submitted.input
   const {kind} = await requirePosition(tx, positionId)
-  const last = kind === civilServant ? await findLastAppointmentAuthority(tx.db, province.id) : undefined
   const id = await draftOrder(tx, province.id, province.name, {
     kind: 'instate',
-    subject: kind === contractStaffCategory ? hiringSubject : translator('th')('order.kind.instate') + kind,
+    subject: null,
+    personnelType: kind,
     effectiveOn,
     preamble,
-    cites: cites ?? last?.cites ?? null,
+    cites,
     correctsOrderId: null,
     secret: false,
   })

@@ -1,6 +1,5 @@
 import {type Ability, type Reader, visible} from '#core'
 import {addYears, type Day, endOfTime} from '#thai'
-import {civilServant} from '../../official/official.ts'
 import {leftServiceStatus} from '../../official/official-status.ts'
 import {vacatesPosition} from '../order.ts'
 
@@ -46,26 +45,3 @@ export async function listPositionsForNewcomer(db: Reader, ability: Ability, tod
     })
     .sort((one, other) => (one.vacantOn ?? '').localeCompare(other.vacantOn ?? ''))
 }
-
-/** Loads the authority that the province's last appointment of a civil servant cited, which the next one usually repeats. */
-export const findLastAppointmentAuthority = (db: Reader, provinceId: string) =>
-  db
-    .selectFrom('personnelOrder')
-    .select('cites')
-    .where('unitId', '=', provinceId)
-    .where('kind', '=', 'instate')
-    .where('origin', '=', 'own')
-    .where('secret', '=', 0)
-    .where('state', 'in', ['in-force', 'applied'])
-    .where(({exists, selectFrom}) =>
-      exists(
-        selectFrom('personnelOrderLine as line')
-          .innerJoin('official', 'official.id', 'line.officialId')
-          .select('line.id')
-          .whereRef('line.orderId', '=', 'personnelOrder.id')
-          .where('official.personnelType', '=', civilServant),
-      ),
-    )
-    .orderBy('id', 'desc')
-    .limit(1)
-    .executeTakeFirst()
