@@ -51,16 +51,30 @@ const longestNumber = (texts: readonly string[]): number =>
 /** The minimum column width, in letters, at which words that are split across lines remain readable. */
 const minReadableWidth = 4
 
-/** The width, in letters, that a table needs so that no number is broken. */
-export const calculateMinTableWidth = (columns: TableTexts['columns']): number =>
+const longestNamePart = (names: readonly string[] = []): number =>
+  maxTextWidth(names.flatMap((name) => name.split(' ')))
+
+/** The width, in letters, that a table needs so that no number, first name or surname is broken. */
+export const calculateMinTableWidth = (columns: TableTexts['columns'], names: TableTexts['names'] = []): number =>
   columns.reduce(
-    (sum, texts) =>
-      sum + Math.max(minColumnWidth, longestNumber(texts), Math.min(minReadableWidth, maxTextWidth(texts))),
+    (sum, texts, at) =>
+      sum +
+      Math.max(
+        minColumnWidth,
+        longestNumber(texts),
+        longestNamePart(names[at]),
+        Math.min(minReadableWidth, maxTextWidth(texts)),
+      ),
     0,
   )
 
-/** A table's cell texts by column. `figures` marks the numeric columns, whose cells must not wrap. */
-export type TableTexts = {columns: readonly (readonly string[])[]; figures: readonly boolean[]}
+type TextsByColumn = readonly (readonly string[])[]
+
+/**
+ * A table's cell texts by column. `figures` marks the numeric columns, whose cells must not wrap. `names` has the
+ * people's names in each column.
+ */
+export type TableTexts = {columns: TextsByColumn; figures: readonly boolean[]; names?: TextsByColumn}
 
 /**
  * Column widths that add up to `width`. Each column gets room for its longest word or number, and the rest goes to those that
@@ -68,7 +82,7 @@ export type TableTexts = {columns: readonly (readonly string[])[]; figures: read
  * text.
  */
 export function calculateColumnWidths(
-  {columns, figures}: TableTexts,
+  {columns, figures, names = []}: TableTexts,
   width: number,
   letter: number,
   padding: number,
@@ -76,13 +90,13 @@ export function calculateColumnWidths(
   const widthFor = (letters: number) => Math.max(minColumnWidth, letters) * letter + padding
   const needs = columns.map((texts, at) => {
     const lines = texts.flatMap((text) => text.split('\n'))
-    const number = longestNumber(texts)
+    const number = Math.max(longestNumber(texts), longestNamePart(names[at]))
     // Measure the widest part of each cell that cannot wrap. That is a whole line in a numeric column, and the longest
     // word elsewhere. Row 0 is the heading, which may always wrap.
     const unbroken = texts.map((text, row) =>
       figures[at] && row > 0 ? maxTextWidth(text.split('\n')) : longestWord(text),
     )
-    const least = unbroken.reduce((most, each) => Math.max(most, each), number)
+    const least = unbroken.reduce((most, each) => Math.max(most, each), Math.max(number, maxTextWidth(names[at] ?? [])))
     return {number: widthFor(number), least: widthFor(least), most: widthFor(Math.max(least, maxTextWidth(lines)))}
   })
   const least = needs.reduce((sum, need) => sum + need.least, 0)
@@ -100,7 +114,7 @@ export function calculateColumnWidths(
 
 /**
  * Narrows the widest columns until the table fits, when there is not enough room for each column's longest word. No
- * column becomes narrower than its longest number.
+ * column becomes narrower than its longest number, first name or surname.
  */
 function shrinkToFit(needs: readonly {number: number; least: number}[], width: number): number[] {
   const sum = (widths: number[]) => widths.reduce((all, each) => all + each, 0)

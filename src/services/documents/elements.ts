@@ -10,6 +10,7 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   div: [
     'paper-table',
     'sheet-wide',
+    'order-annex',
     'sheet-scroll',
     'sign-line',
     'sign-lines',

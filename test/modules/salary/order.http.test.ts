@@ -56,7 +56,7 @@ test('the annex shows national IDs only to HR, records each view, and omits them
   const id = String(
     (await downloadSheetCells(hr, `${round}/dpis.xlsx`)).find((cells) => cells[1] === 'นายเอก ทดสอบ')?.[0],
   )
-  t.regex((await hr.get(print)).text, new RegExp(`>${id}</td><td[^>]*>นายเอก`))
+  t.regex((await hr.get(print)).text, new RegExp(`>${id}</td><td[^>]*><span[^>]*>นายเอก`))
   await issue(order)
   const shownTo = async (client: Client) =>
     [

@@ -6,6 +6,7 @@ import {blockToPlainLines, createRestrictedAmountMarker, type DocumentBlock, red
 import {toMandateKind} from './acting/acting.ts'
 import {payRestrictedMemoHeadings} from './increase/increase.proposal.ts'
 import {listOrderLines, officialsByIds, orderById} from './order.store.ts'
+import {payHeadingSuffix} from './paper/paper.annex.ts'
 import {listOrderOfficialIds, listOrderPayAmounts} from './pay-amounts.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
@@ -50,7 +51,7 @@ export async function orderShowsRestrictedPay({db}: {db: Reader}, ability: Abili
   return showsPay(order, lines) && !(await seesPay(db, ability, order, people))
 }
 
-const amounts = /[\d,.]+ บาท/g
+const amounts = /(?<!วงเงินไม่เกิน |[\d,.])[\d,.]+ บาท/g
 
 /**
  * Matches amounts of money in the free text of an approval memorandum, so that pay can be redacted. It skips the
@@ -69,7 +70,7 @@ export const redactPayInOrderMemo: ApprovalKind['redacted'] = async (db, ability
   const {opening, blocks, closing, attached} = document
   const withoutPay = await payRemover(db, order)
   const texts = [opening, ...[...blocks, ...(attached ?? [])].flatMap(blockToPlainLines), closing]
-  const rows = blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
+  const rows = [...blocks, ...(attached ?? [])].flatMap((block) => (block.kind === 'table' ? block.rows : []))
   const listsPay = order?.salaryRoundId || rows.length > 1 || rows.flat().some(({text}) => text.match(amounts))
   if (!listsPay && texts.every((text) => withoutPay(text) === text)) return null
   const hidden = translator('th')('print.withheld')
@@ -84,9 +85,12 @@ export const redactPayInOrderMemo: ApprovalKind['redacted'] = async (db, ability
     if (block.kind === 'text' && names.warnings?.includes(block.text)) return {...block, text: hidden}
     if (block.kind === 'text' || block.kind === 'heading') return {...block, text: prose(block.text)}
     if (block.kind !== 'table') return block
+    const isPay = block.head.map(({text}) => text.endsWith(payHeadingSuffix))
     return {
       ...block,
-      rows: block.rows.map((row) => row.map((cell) => ({...cell, text: cellText(cell.text, cell === row.at(-1))}))),
+      rows: block.rows.map((row) =>
+        row.map((cell, at) => ({...cell, text: isPay[at] ? hidden : cellText(cell.text, cell === row.at(-1))})),
+      ),
     }
   }
   return {

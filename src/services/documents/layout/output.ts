@@ -6,6 +6,7 @@ import {serialiseDocumentHtml} from '../sheet-html.ts'
 import {withHangingIndent} from './letter-fields.ts'
 import {restartPageNumbersPerDocument} from './page-numbers.ts'
 import {withUnbrokenCapacity} from './signature-lines.ts'
+import {withUnbrokenNames} from './unbroken-names.ts'
 
 /** A composed document's JSON, its emblem as a data URL, and the choice of numerals. */
 export type DocumentOutput = {json: string; emblem: string | null; thaiDigits: boolean}
@@ -17,6 +18,7 @@ export function prepareDocumentForOutput({json, emblem, thaiDigits}: DocumentOut
   const printable = replaceElements({...main, attributes}, (node) => {
     if (hasClass(node, 'emblem')) return emblem ? [{...node, attributes: {...node.attributes, src: emblem}}] : []
     if (hasClass(node, 'sign-line')) return [withUnbrokenCapacity(node)]
+    if (node.tag === 'table') return [withUnbrokenNames(node)]
     // Drop empty paragraphs. At a page break, the last lines of text should move to the new page with the signature. An
     // empty paragraph would be moved in their place.
     if (hasClass(node, 'paper-text') && node.children.length === 0) return []

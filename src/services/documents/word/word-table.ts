@@ -1,7 +1,7 @@
 // Lays out Word tables: with borders for data, or borderless to place elements side by side.
 import {AlignmentType} from 'docx'
 import {calculateColumnWidths, calculateMinTableWidth, estimateTextWidthInLetters} from '../column-widths.ts'
-import {childElements, type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
+import {childElements, type DocumentElement, type DocumentNode, getNodeText, hasClass} from '../elements.ts'
 import {cmToTwips, fontSizes} from '../page-setup.ts'
 import {cellPadding, type WordBlock} from './word-flow.ts'
 import {type RunStyle, toWordLines} from './word-runs.ts'
@@ -26,6 +26,33 @@ function cellText(node: DocumentNode): string {
   return (isLine ? '\n' : '') + node.children.map(cellText).join('')
 }
 
+const listNames = (node: DocumentElement | undefined): string[] =>
+  node
+    ? childElements(node).flatMap((child) => (hasClass(child, 'nowrap') ? getNodeText(child) : listNames(child)))
+    : []
+
+const lineBreak: DocumentElement = {tag: 'br', classes: [], attributes: {}, children: []}
+
+/**
+ * Word cannot be told to keep a name whole. A name that would not fit on its line therefore starts a new line, and one
+ * that is wider than the column gets a line for each of its parts. `letters` is the column's width.
+ */
+function breakLinesAroundNames(node: DocumentElement, letters: number): DocumentElement {
+  let line = ''
+  const children = node.children.flatMap((child): DocumentNode[] => {
+    const before = line.trim()
+    line = (line + cellText(child)).split('\n').at(-1) ?? ''
+    if (typeof child === 'string') return [child]
+    if (!hasClass(child, 'nowrap')) return [breakLinesAroundNames(child, letters)]
+    if (estimateTextWidthInLetters(line) <= letters) return [child]
+    const name = getNodeText(child)
+    const parts = estimateTextWidthInLetters(name) <= letters ? [name] : name.split(' ')
+    line = parts.at(-1) ?? ''
+    return parts.flatMap((part, at) => (at > 0 || before ? [lineBreak, part] : [part]))
+  })
+  return {...node, children}
+}
+
 /**
  * Converts a table to a Word block whose header repeats on every page. The font is reduced if the numbers would not
  * otherwise fit.
@@ -42,11 +69,13 @@ export function toWordTable(node: DocumentElement, width: number, blocksOf: Bloc
     ...(hasClass(heading, 'fill-in') ? [roomToFillIn] : []),
   ])
   const figures = columns.map((_, at) => rows.slice(1).some(({cells}) => hasClass(cells[at] ?? '', 'number')))
-  const fitting = (width - columns.length * 2 * cellPadding) / calculateMinTableWidth(columns) / estimateLetterWidth(1)
+  const names = columns.map((_, at) => rows.flatMap(({cells}) => listNames(cells[at])))
+  const fitting =
+    (width - columns.length * 2 * cellPadding) / calculateMinTableWidth(columns, names) / estimateLetterWidth(1)
   const usual = hasClass(node, 'schedule-sheet') ? fontSizes.dense : fontSizes.table
   const largest = hasClass(node, 'figures-sheet') ? fontSizes.figures : usual
   const size = Math.max(fontSizes.smallest, Math.min(largest, Math.floor(fitting)))
-  const widths = calculateColumnWidths({columns, figures}, width, estimateLetterWidth(size), 2 * cellPadding)
+  const widths = calculateColumnWidths({columns, figures, names}, width, estimateLetterWidth(size), 2 * cellPadding)
   const linesTaken = (text: string, at: number) =>
     text.split('\n').length + (estimateTextWidthInLetters(text) * estimateLetterWidth(size)) / (widths[at] ?? width)
   const laidOut = rows.map(({head, cells, texts}) => ({
@@ -63,7 +92,9 @@ const hasPictureOrAutomaticList = (node: DocumentElement): boolean =>
 
 type Cell = {head: boolean; size: number; width: number; blocksOf: BlockConverter}
 
-function convertCell(cell: DocumentElement, {head, size, width, blocksOf}: Cell): WordBlock[] {
+function convertCell(node: DocumentElement, {head, size, width, blocksOf}: Cell): WordBlock[] {
+  // Widths are rounded down, so a column can be a fraction narrower than the name that it was made for.
+  const cell = breakLinesAroundNames(node, (width + 1 - 2 * cellPadding) / estimateLetterWidth(size))
   const manner: RunStyle = {size, bold: cell.tag === 'th', white: 'lines'}
   const alignment = head ? AlignmentType.CENTER : hasClass(cell, 'number') ? AlignmentType.RIGHT : AlignmentType.LEFT
   const parts = childElements(cell)

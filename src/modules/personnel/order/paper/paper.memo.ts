@@ -5,7 +5,14 @@ import {readSubmittedOrderLineTerms} from '../line-terms.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {formatCitedAuthority, formatOrderPreamble} from './paper.wording.ts'
 
-type Facts = {kind: string; table: DocumentBlock; count: number; warned: DocumentBlock[]; undone: string}
+type Facts = {
+  otherFacts: string[]
+  kind: string
+  table: DocumentBlock | null
+  count: number
+  warned: DocumentBlock[]
+  undone: string
+}
 
 const defaultWording = `
   ขอเสนอคำสั่ง{จังหวัด} เรื่อง {เรื่อง} เพื่อโปรดพิจารณา ดังนี้
@@ -23,12 +30,12 @@ const defaultWording = `
 
 /**
  * Builds the body of an order's approval memorandum. The submitter may edit the opinion, but the warnings are a
- * required placeholder and cannot be left out.
+ * required placeholder and cannot be left out. Without `table`, the memorandum refers to the order's annex.
  */
 export function buildOrderMemoBody(
   order: OrderTable,
   lines: OrderLineTable[],
-  {kind, table, count, warned, undone}: Facts,
+  {kind, table, count, warned, undone, otherFacts}: Facts,
 ) {
   const conditions = lines.flatMap((line) => {
     const terms = readSubmittedOrderLineTerms(line)
@@ -38,13 +45,19 @@ export function buildOrderMemoBody(
     kind: 'order-request',
     unitId: order.unitId,
     shipped: defaultWording,
+    otherFacts,
     required: {
       เหตุที่ออกคำสั่ง: formatOrderPreamble(order),
       การดำเนินการ:
         undone === '' ? `${kind} จำนวน ${count} ราย` : `${order.kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'}${undone}`,
       วันที่มีผล: formatDay(order.effectiveOn, 'th', 'long'),
       มติที่อ้าง: order.resolutionCited ? `ตาม${order.resolutionCited}` : '',
-      บัญชีรายชื่อ: count > 0 ? [table, ...conditions] : [],
+      บัญชีรายชื่อ:
+        count === 0
+          ? []
+          : table
+            ? [table, ...conditions]
+            : [textBlock('รายชื่อและรายละเอียดปรากฏตามบัญชีรายละเอียดแนบท้ายคำสั่ง')],
       อำนาจที่อ้าง: order.cites ? `การออกคำสั่งนี้${formatCitedAuthority(order)}` : 'คำสั่งที่เสนอไม่ได้อ้างบทบัญญัติหรือคำสั่งมอบอำนาจ',
       ข้อควรตรวจสอบ: warned,
     },

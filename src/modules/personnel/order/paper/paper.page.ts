@@ -15,6 +15,7 @@ import {
   markRestrictedPassage,
   type NamedEntity,
   redactModelPassages,
+  toBlockViews,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
@@ -43,6 +44,7 @@ import {findReinstatementIds} from '../reinstatement.ts'
 import {findExpectedOrderSigner} from '../signer.actions.ts'
 import type {OrderTable} from '../tables.ts'
 import {loadPrintedValuesBeforeOrder} from '../values-before.store.ts'
+import {annexColumnsMark, buildOrderAnnexTable, type OrderAnnexTable} from './paper.annex.ts'
 import {buildLegacyOrderText} from './paper.legacy.ts'
 import {
   buildCancelledAnnexRow,
@@ -271,6 +273,24 @@ export async function readCancelledPeople(db: Reader, order: OrderTable, options
   return original && original.secret <= order.secret ? readPeople(db, original, options) : null
 }
 
+const buildAnnex = (people: PrintedOrderPerson[], cancelled: PrintedOrderPerson[] | undefined, withPay: boolean) =>
+  cancelled
+    ? buildOrderAnnexTable(cancelled, {withPay: false, isCancelled: true})
+    : buildOrderAnnexTable(people, {withPay})
+
+/**
+ * Loads the table of an order's annex, whatever the number of its people, without checking permissions. With `withPay`,
+ * its amounts are restricted passages. Pass `deps` for a draft, to include the limits of an authority that it grants.
+ */
+export async function loadOrderAnnexTable(
+  db: Reader,
+  order: OrderTable,
+  {withPay, ...options}: {withPay: boolean; deps?: Deps},
+): Promise<OrderAnnexTable> {
+  const {people} = await readPeople(db, order, options)
+  return buildAnnex(markHiredEmployees(people), (await readCancelledPeople(db, order, options))?.people, withPay)
+}
+
 async function readContent(db: Reader, order: OrderTable, options: RenderOptions = {}) {
   const {people, named} = await readPeople(db, order, options)
   const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
@@ -300,7 +320,15 @@ async function drawOrder(db: Reader, order: OrderTable, drawing: RenderOptions =
   if (request ? request.isLegacy : drawing.on !== undefined) {
     const {rows, ...sentences} = buildLegacyOrderText(order, content)
     const frame = buildOrderHeadAndSignature(order, rows, {isLegacy: true})
-    const model = {...frame, ...common, ...sentences, document: null, secrecy: null, postLines: [frame.post]}
+    const model = {
+      ...frame,
+      ...common,
+      ...sentences,
+      annexTable: null,
+      document: null,
+      secrecy: null,
+      postLines: [frame.post],
+    }
     return {model, named}
   }
   const people = markHiredEmployees(content.people, request?.orderText)
@@ -312,9 +340,11 @@ async function drawOrder(db: Reader, order: OrderTable, drawing: RenderOptions =
     order,
     content.cancelled?.map(buildCancelledAnnexRow) ?? people.map(buildPrintedAnnexRow),
   )
+  const hasColumns = frame.annex && !order.salaryRoundId && (!request || annexColumnsMark in request.names)
   const model = {
     ...frame,
     ...common,
+    annexTable: hasColumns ? toBlockViews([buildAnnex(people, content.cancelled, true)])[0] : null,
     document: toDocumentView(document),
     secrecy: order.secret === 1 ? 'ลับ' : null,
     postLines: splitSignerPost(frame.post),

@@ -61,7 +61,8 @@ const payText = (person: PrintedOrderPerson, satang: unknown): string =>
 const prefixed = (prefix: string, text: string | null | undefined): string => (text ? prefix + text : '')
 
 /** Whether the official is newly appointed or moves in, in which case the personnel file holds no previous position. */
-const isNewcomer = ({line}: PrintedOrderPerson): boolean => line.action === 'instate' || line.action === 'move-in'
+export const isNewcomer = ({line}: PrintedOrderPerson): boolean =>
+  line.action === 'instate' || line.action === 'move-in'
 
 function formerPlace(person: PrintedOrderPerson): string {
   const {line, posting, oldUnit} = person
@@ -116,7 +117,7 @@ function conditions(person: PrintedOrderPerson): string {
 export const getThaiMoveVerb = ({action, toDepartment}: OrderLineTable): string =>
   `${action === 'move-in' ? 'รับ' : ''}${toDepartment === null ? 'ย้าย' : 'โอน'}`
 
-function verbOf(person: PrintedOrderPerson): string {
+export function verbOf(person: PrintedOrderPerson): string {
   const {line, salary, isReinstated} = person
   if (person.isHired) return hiringPhrase
   if (isCrossProvinceMove(line.action)) return getThaiMoveVerb(line)
@@ -169,6 +170,18 @@ function annexVerb(person: PrintedOrderPerson): string {
   return annexVerbs[action] ?? (isDepartureAction(action) ? 'พ้นจากราชการ' : '')
 }
 
+/** Says what an entry does that the annex's columns for position and pay do not show. */
+export function describeAnnexEntry(person: PrintedOrderPerson, hasOwnVerb: boolean): string {
+  const {line} = person
+  const isAppointed = appointmentOrderActions.includes(line.action)
+  return joinOrderPhrases(
+    isAppointed ? (hasOwnVerb ? verbOf(person) : null) : annexVerb(person) + destination(person),
+    conditions({...person, line: {...line, toSalary: null}}),
+    line.untilOn && `ถึงวันที่ ${formatDay(line.untilOn, 'th', 'long')}`,
+  )
+}
+
+/** Builds a row of the annex of four columns, with which earlier releases submitted orders. */
 export function buildPrintedAnnexRow(person: PrintedOrderPerson) {
   const {line, name, salary} = person
   const showsPay = !isNewcomer(person) && !grantsMandate(line.action)

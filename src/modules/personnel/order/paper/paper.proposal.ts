@@ -13,7 +13,7 @@ import {
   linesToBlocks,
   numericCell,
 } from '#services/approvals'
-import type {DocumentBlock} from '#services/documents'
+import {blockToPlainLines, type DocumentBlock, redactModelPassages} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {formatPositionName} from '../../official/official.ts'
 import {loadOfficialNames} from '../../official/official-records.store.ts'
@@ -44,12 +44,14 @@ import {delegatesGovernorsPower, loadOrderInterestedParties} from '../signer.act
 import {correctOrderSigner} from '../signer-correction.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {loadValuesBeforeOrder} from '../values-before.store.ts'
+import {annexColumnsMark} from './paper.annex.ts'
 import {buildOrderMemoBody} from './paper.memo.ts'
 import {
   buildOrderSigningCopies,
   cancelledPeopleMark,
   findSubmittedOrderRequest,
   isOrderChangedBySigner,
+  loadOrderAnnexTable,
   loadSubmittedOrderText,
   orderDocumentTemplate,
   readCancelledPeople,
@@ -230,7 +232,20 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     }
   }
   const undone = await citeOriginalOrder(db, order)
-  const {document, wording} = buildOrderMemoBody(order, lines, {kind, table, count: lines.length, warned, undone})
+  const hasColumns = !frozen || annexColumnsMark in frozen
+  // An approver who signs on screen reads the annex below the order's text. `redactPayInOrderMemo` hides its amounts.
+  const annex =
+    hasColumns && lines.length > 1
+      ? redactModelPassages(await loadOrderAnnexTable(db, order, {withPay: true}), () => true)
+      : null
+  const {document, wording} = buildOrderMemoBody(order, lines, {
+    kind,
+    table: annex ? null : table,
+    count: lines.length,
+    warned,
+    undone,
+    otherFacts: annex ? blockToPlainLines(table) : [],
+  })
   const attached = await loadAttachedText(db, [order], frozen)
   const cancelled = !frozen || cancelledPeopleMark in frozen ? await readCancelledPeople(db, order) : null
   return {
@@ -239,7 +254,10 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     title: `ขออนุมัติออกคำสั่ง ${order.subject}`,
     amount: null,
     wording,
-    document: {...document, attached: attached.blocks},
+    document: {
+      ...document,
+      attached: [...attached.blocks, ...(annex ? [headingBlock('บัญชีรายละเอียดแนบท้ายคำสั่ง'), annex] : [])],
+    },
     facts: {
       ชื่อคำสั่ง: order.subject,
       เรื่อง: undefined,
@@ -257,7 +275,12 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
         สังกัด: posting.unitId ? say(posting.unitId, oldUnit) : null,
       })),
     },
-    names: {...usedNames, ...attached.names, ...(cancelled && {[cancelledPeopleMark]: 'yes'})},
+    names: {
+      ...usedNames,
+      ...attached.names,
+      ...(hasColumns && {[annexColumnsMark]: 'yes'}),
+      ...(cancelled && {[cancelledPeopleMark]: 'yes'}),
+    },
   }
 }
 

@@ -1,4 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
+import type {Role} from '#core'
+import {orderById} from '#modules/personnel/order/order.store.ts'
+import {annexColumnsMark} from '#modules/personnel/order/paper/paper.annex.ts'
+import {loadOrderAnnexTable} from '#modules/personnel/order/paper/paper.page.ts'
 import {parseDecisionContent} from '#services/approvals'
 import {wordMediaType} from '#services/documents'
 import {serve, testDeps} from '../../../../support/app.ts'
@@ -30,7 +34,8 @@ async function house(t: ExecutionContext) {
   const moved = (at: string, officialId: string) =>
     hr.post(`${at}/lines`, {officialId, toUnitId: id('สำนักงานจังหวัดมุกดาหาร'), toPositionTitle: 'นักจัดการงานทั่วไป'})
   const official = (number: number) => insertOfficialFromForm(deps, number, id(treasuryOfficeName))
-  return {deps, hr, governor, drafted, moved, official}
+  const as = async (role: Role) => served.as((await createTestPerson(deps, {roles: [role], ...home})).cookie)
+  return {deps, as, hr, governor, drafted, moved, official}
 }
 
 test('a printed order names one official in a sentence, and several officials in an annex', async (t) => {
@@ -124,15 +129,64 @@ test('only HR can print a draft order, and an order recorded from another office
   t.is((await hr.get(`${location?.split('?')[0]}/print`)).status, 404)
 })
 
-test('the approval request shows each official’s old and new position, including an unchanged level', async (t) => {
-  const {hr, governor, drafted, moved, official} = await house(t)
-  const at = await drafted()
-  for (const number of [1, 2]) await moved(at, (await official(number)).id)
-  const kept = /นักจัดการงานทั่วไปชำนาญการ สำนักงานจังหวัดมุกดาหาร/
-  t.regex((await hr.get(`${at}/print`)).text, kept)
-  t.regex((await hr.getJson(at)).json().lines[0].after, /นักจัดการงานทั่วไปชำนาญการ/)
-  const {location = ''} = await hr.post(`${at}/proposal`, {route: 'governor'})
-  const paper = (await governor.get(location ?? '')).text
-  t.regex(paper, /เดิม[\s\S]*ใหม่[\s\S]*นักวิชาการเงินและบัญชีชำนาญการ ตำแหน่งเลขที่ 1001 สำนักงานคลังจังหวัดมุกดาหาร/)
-  t.regex(paper, kept)
+async function submitAnnex(t: ExecutionContext, route = 'governor') {
+  const office = await house(t)
+  const at = await office.drafted()
+  for (const number of [1, 2]) await office.moved(at, (await office.official(number)).id)
+  const request = (await office.hr.post(`${at}/proposal`, {route})).location ?? ''
+  return {...office, at, request}
+}
+
+/** Reads the first row of the annex by its column headings. */
+const readAnnexRow = (html: string) =>
+  Object.fromEntries(
+    [...html.matchAll(/<td[^>]*data-label="([^"]*)"[^>]*>(.*?)<\/td>/gs)]
+      .map(([, label, text = '']) => [label, text.replace(/<[^>]*>/g, '')])
+      .reverse(),
+  )
+
+test('the annex has columns for the former and new values, and the memorandum only refers to it', async (t) => {
+  const {hr, governor, at, request} = await submitAnnex(t)
+  for (const html of [(await hr.get(`${at}/print`)).text, (await governor.get(request)).text])
+    t.deepEqual(readAnnexRow(html), {
+      ที่: '1',
+      'ชื่อ–นามสกุล': 'นายสมชาย ใจดี',
+      ตำแหน่งและสังกัดเดิม: 'นักวิชาการเงินและบัญชี\nสำนักงานคลังจังหวัดมุกดาหาร',
+      เลขที่เดิม: '1001',
+      ระดับเดิม: 'ชำนาญการ',
+      'เงินเดือนเดิม (บาท)': '25,470',
+      ตำแหน่งและสังกัดใหม่: 'นักจัดการงานทั่วไป\nสำนักงานจังหวัดมุกดาหาร',
+      ระดับใหม่: 'ชำนาญการ',
+      'เงินเดือนใหม่ (บาท)': 'คงเดิม',
+    })
+  const {text} = await hr.get(`${request}/print`)
+  t.regex(text, /ปรากฏตามบัญชีรายละเอียดแนบท้ายคำสั่ง/)
+  t.is(text.match(/<table/g)?.length, 1)
+})
+
+test('a reader who may not see pay gets the annex without it', async (t) => {
+  const {deps, as, hr, at, request} = await submitAnnex(t, 'head-of-office')
+  const forwarder = await as('head-of-office')
+  for (const path of [request, `${request}/print`]) {
+    t.regex((await hr.get(path)).text, /25,470/)
+    const {text} = await forwarder.get(path)
+    t.regex(text, /นักจัดการงานทั่วไป/)
+    t.notRegex(text, /25,470/)
+  }
+  const order = await orderById(deps.db, at.split('/').at(-1) ?? '')
+  const table = JSON.stringify(order && (await loadOrderAnnexTable(deps.db, order, {withPay: false})))
+  t.regex(table, /ระดับใหม่/)
+  t.notRegex(table, /25,470|เงินเดือน/)
+})
+
+test('an order that was submitted with an annex of four columns keeps it, and can be signed', async (t) => {
+  const {deps, hr, governor, at, request} = await submitAnnex(t)
+  const stored = await deps.db.selectFrom('decision').select('names').executeTakeFirstOrThrow()
+  const {[annexColumnsMark]: _, ...names} = JSON.parse(stored.names ?? '{}')
+  await deps.db
+    .updateTable('decision')
+    .set({names: JSON.stringify(names)})
+    .execute()
+  t.deepEqual(Object.keys(readAnnexRow((await hr.get(`${at}/print`)).text)), ['ใหม่', 'เดิม', 'ชื่อ–นามสกุล', 'ที่'])
+  t.is((await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})).status, 303)
 })

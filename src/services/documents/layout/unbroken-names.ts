@@ -1,0 +1,49 @@
+// Keeps people's names in tables whole. Thai is written without spaces, so programs break it by a dictionary, which
+// splits a surname wherever a part of it is a word.
+import {englishTitles, personTitles} from '#thai'
+import {childElements, type DocumentElement, type DocumentNode, getNodeText, newElement} from '../elements.ts'
+
+const titles = personTitles.filter((title) => !englishTitles.includes(title)).map((title) => RegExp.escape(title))
+
+/** A title with a first name and a surname, at the start of a line or after a comma. Some nouns begin like a title. */
+const titledName = new RegExp(
+  `(?<=^ *|, )(?!นายอำเภอ|นายทะเบียน|นายจ้าง|นายกรัฐ|นายกเทศ|นายกองค์)((?:${titles.join('|')})[ก-๎]{1,25} [ก-๎]{1,35})(?![ก-๎.])`,
+  'm',
+)
+
+/** In a column of names, a cell of a few words is a name whatever its title. */
+const shortCell = /^((?:[^\s]{1,30} ){1,3}[^\s]{1,35})$/
+const nameHeading = /^ชื่อ\W{0,3}(นาม)?สกุล$/
+
+/** A longer name may break at its spaces, because it would take too much of the table's width. */
+const maxUnbrokenLength = 40
+
+const toUnbroken = (name: string): DocumentNode[] =>
+  (name.length > maxUnbrokenLength ? name.split(/( )/) : [name]).map((part) =>
+    part === ' ' ? part : newElement('span', 'nowrap', part),
+  )
+
+function markNames(node: DocumentElement, pattern: RegExp): DocumentElement {
+  const children = node.children.flatMap((child): DocumentNode[] =>
+    typeof child === 'string'
+      ? child.split(pattern).flatMap((part, at) => (at % 2 === 1 ? toUnbroken(part) : part || []))
+      : [markNames(child, titledName)],
+  )
+  return {...node, children}
+}
+
+const mapElements = (node: DocumentElement, change: (child: DocumentElement, at: number) => DocumentElement) => ({
+  ...node,
+  children: childElements(node).map(change),
+})
+
+/** Wraps each name in a table's body in a `nowrap` span. */
+export function withUnbrokenNames(table: DocumentElement): DocumentElement {
+  const [headings] = childElements(table).flatMap((part) => (part.tag === 'thead' ? childElements(part) : []))
+  const hasNames = headings ? childElements(headings).map((cell) => nameHeading.test(getNodeText(cell).trim())) : []
+  const markCell = (cell: DocumentElement, at: number) =>
+    markNames(cell, hasNames[at] && shortCell.test(getNodeText(cell)) ? shortCell : titledName)
+  return mapElements(table, (part) =>
+    part.tag === 'thead' ? part : mapElements(part, (row) => mapElements(row, markCell)),
+  )
+}
