@@ -70,6 +70,7 @@ export async function buildBulkActionPage(
     rowFieldLabels: items[0]?.fields.map(({label}) => label) ?? [],
     hasOutcomes: outcomes.length > 0,
     preview: summarise(selection, outcomes, refusals),
+    tableClass: isWhole ? 'has-ticks' : null,
     ids: isWhole ? null : rows.map(({id}) => id).join(),
     notes: [
       ...(isWhole ? [] : [t('bulk.partlyShown', {count: listed.length})]),

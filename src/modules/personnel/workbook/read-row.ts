@@ -1,8 +1,9 @@
 // Reads one row of the workbook: an official, or everything that is wrong with it.
 
 import {parsePastedAddress} from '#lib'
+import {formatCellAsText} from '#lib/sheets'
 import {type CellProblem, type ImportRemark, isBlankOrDash, type TableRow} from '#lib/tables'
-import {addYears, type Day, readPhone, readThaiDate} from '#thai'
+import {addYears, cleanText, type Day, readPhone, readThaiDate} from '#thai'
 import {isTooYoungToEnter, minEntryAgeYears} from '../official/official.invariants.ts'
 import {findUnusualOfficialValues} from '../official/unusual.ts'
 import {isSubunitWithinOffice} from '../unit/unit.ts'
@@ -102,13 +103,29 @@ const skipAbsentCells = (cells: OfficialFieldReader, absent: readonly PersonnelC
     absent.includes(field) ? ('' as Value) : cells.take(field, read),
 })
 
+type Row = TableRow<PersonnelColumnField | 'besideName'>
+
+/** These fields always have a value, and a whole workbook gives them a default. */
+const unclearableFields = ['personnelType', 'status']
+
+/** In a sheet of updates, an empty cell changes nothing. Only a dash clears a value. */
+function omitEmptyCells(row: Row): Row {
+  const isEmpty = ([field, value]: [string, string]) => {
+    const written = cleanText(formatCellAsText(row.written[field as PersonnelColumnField]))
+    if (unclearableFields.includes(field) && written !== '' && isBlankOrDash(written)) return true
+    return value === '' && written === '' && field !== 'nationalId'
+  }
+  return {...row, values: Object.fromEntries(Object.entries(row.values).filter((entry) => !isEmpty(entry)))}
+}
+
 type RowParserOptions = {units: readonly ImportUnit[]; today: Day; isUpdate?: boolean}
 
 /** Creates a parser for workbook rows, which reports all invalid cells of a row. */
 export function createOfficialRowParser({units, today, isUpdate}: RowParserOptions) {
   const groups = new Set(units.filter(isSubunitWithinOffice).map(({id}) => id))
   const presentIn = presentFields()
-  return (row: TableRow<PersonnelColumnField | 'besideName'>): RowOutcome => {
+  return (sent: Row): RowOutcome => {
+    const row = isUpdate ? omitEmptyCells(sent) : sent
     const cells = createRowCellReader(row)
     const {cell, take, has, problems, warnings} = cells
     if (row.alone) return {read: null, problems, warnings}

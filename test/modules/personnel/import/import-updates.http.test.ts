@@ -3,7 +3,7 @@ import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {pickOfficialValues} from '#modules/personnel/official/official-row.ts'
-import type {PersonnelColumnField} from '#modules/personnel/workbook/columns.ts'
+import {type PersonnelColumnField, personnelColumnHeading} from '#modules/personnel/workbook/columns.ts'
 import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
 import {consoleCaller} from '../../../support/console.ts'
@@ -125,16 +125,16 @@ test('a name beside the ID leaves the parts that it lacks, also if it begins lik
   t.deepEqual(outcomesOf(await send(`${idHeading},ชื่อ-สกุล`, `${first},นางนวล ใจงาม`)), ['changed'])
 })
 
-test('a cell that contradicts the rest of the file, or empties a required value, is refused', async (t) => {
+test('a cell that contradicts the rest of the file, or clears a required value, is refused', async (t) => {
   const {send} = await register(t, {unit: treasuryOfficeName})
   for (const [heading, cell] of [
     ['กลุ่มงาน', group],
     ['ประเภทตำแหน่ง', 'ทั่วไป'],
     ['วันบรรจุ', '1/10/2540'],
     ['วันเกิด', '1/10/2550'],
-    ['นามสกุล', ''],
-    ['หน่วยงาน', ''],
-    ['ระดับ', ''],
+    ['นามสกุล', '-'],
+    ['หน่วยงาน', '-'],
+    ['ระดับ', '-'],
   ])
     t.deepEqual(outcomesOf(await send(`${idHeading},${heading}`, `${first},${cell}`)), ['refused'], heading)
 })
@@ -196,4 +196,18 @@ test('a clerk updates only the officials of the own agency, and learns no other 
   const report = await importOfficials(deps, caller, bytes)
   t.like(report, {changed: 1, refused: 1, missing: undefined, problems: [{row: 3}]})
   t.notRegex(JSON.stringify(report), /ใจดี/)
+})
+
+test('an empty cell changes nothing in any column, and a dash clears a value', async (t) => {
+  const employee = {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: '', status: 'ลาศึกษาต่อ', group}
+  const {send, post, files} = await register(t, employee)
+  const before = await files()
+  const others = allWorkbookFields.filter((field) => !['nationalId', 'phone', 'birthDate'].includes(field))
+  const headings = [idHeading, 'โทรศัพท์', ...others.map(personnelColumnHeading)]
+  const empty = ','.repeat(others.length)
+  await post(await send(headings.join(), `${first},081-234-5678${empty}`, `${second},-${empty}`))
+  t.deepEqual(
+    await files(),
+    before.with(0, {...before[0]!, phone: '081-234-5678'}).with(1, {...before[1]!, phone: null}),
+  )
 })
