@@ -207,6 +207,7 @@
 -- 0221-actual-days
 -- 0222-saved-reports
 -- 0223-agenda-annex
+-- 0224-reminders
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -6094,3 +6095,16 @@ CREATE INDEX follow_up_letter_round on follow_up_letter (round_id);
 CREATE INDEX follow_up_letter_agency on follow_up_letter (agency_id);
 
 CREATE INDEX follow_up_letter_reminds on follow_up_letter (reminds_id);
+
+CREATE TABLE IF NOT EXISTS reminder (
+  id text not null primary key check (length(id) = 26),
+  kind text not null check (length(kind) <= 60 and substr(kind, -1) <> ' '),
+  record_id text not null check (length(record_id) = 26),
+  account_id text not null check (length(account_id) = 26),
+  sender_id text not null check (length(sender_id) = 26),
+  sent_on text not null check (sent_on like '____-__-__')
+) strict;
+
+CREATE INDEX reminder_account on reminder (account_id);
+
+CREATE INDEX reminder_record on reminder (record_id);

@@ -15,7 +15,16 @@ export const home: Module = {
     under: [''],
     read: async () => (router, deps) => void router.get('/', (ctx) => showHome(ctx, deps)),
   },
-  nav: [{label: 'layout.today', href: '/', group: 'work', order: 1, under: ['/line', '/new-year'], shows: () => true}],
+  nav: [
+    {
+      label: 'layout.today',
+      href: '/',
+      group: 'work',
+      order: 1,
+      under: ['/line', '/new-year', '/reminders'],
+      shows: () => true,
+    },
+  ],
 }
 
 /**

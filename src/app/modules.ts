@@ -36,6 +36,7 @@ import {mandates} from '#services/mandates'
 import {notifications} from '#services/notifications'
 import {proposedTexts} from '#services/proposed-texts'
 import {registers} from '#services/registers'
+import {reminders} from '#services/reminders'
 import {reports} from '#services/reports'
 import {seals} from '#services/seals'
 import {search} from '#services/search'
@@ -79,6 +80,7 @@ export const modules: Module[] = [
   history,
   health,
   notifications,
+  reminders,
   backup,
   api,
   calendar,

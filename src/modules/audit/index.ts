@@ -103,6 +103,8 @@ export const audit: Module = {
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
   lists: async () => (await import('./lists.ts')).lists,
+  bulkActions: async () => (await import('./follow-up/finding/finding.bulk.ts')).bulkActions,
+  reminders: {Finding: async () => (await import('./follow-up/finding/finding.reminder.ts')).findingReminder},
   documents,
   lateActs: {
     'engagement-notified': {label: 'engagement.state.notified', subject: 'Engagement'},

@@ -1,3 +1,4 @@
+import {serveBulkAction} from '#services/bulk-actions'
 import {listExportRoutes} from '#services/exports'
 import {serveList} from '#services/lists'
 import type {PageRouteRegistrar} from '#web'
@@ -41,6 +42,7 @@ import {findingList} from './follow-up/finding/board/board.list.ts'
 import {findingCategoryRoutes} from './follow-up/finding/category/category.routes.ts'
 import {findingDraftRoutes, findingFromResultsRoutes} from './follow-up/finding/draft/draft.routes.ts'
 import {findingEditionRoutes} from './follow-up/finding/edition/edition.routes.ts'
+import {bulkActions} from './follow-up/finding/finding.bulk.ts'
 import {findingRoutes} from './follow-up/finding/finding.routes.ts'
 import {followUpRoutes} from './follow-up/finding/follow-up/follow-up.routes.ts'
 import {followUpReportRoutes} from './follow-up/finding/follow-up-report/follow-up-report.routes.ts'
@@ -72,6 +74,7 @@ import {universeImportRoutes} from './planning/universe/universe-import.routes.t
 
 /** Registers all routes of the audit module. The order matters, because the first matching route handles a request. */
 export const routes: PageRouteRegistrar = (router, deps) => {
+  for (const action of bulkActions) serveBulkAction(router, deps, action)
   auditOverviewRoutes(router, deps)
   draftDiscardRoutes(router, deps)
   fromPaperRoutes(router, deps)

@@ -101,6 +101,8 @@ export const committee: Module = {
     read: async () => (await import('./routes.ts')).routes,
   },
   lists: async () => (await import('./lists.ts')).lists,
+  bulkActions: async () => (await import('./register/task.bulk.ts')).bulkActions,
+  reminders: {ResolutionTask: async () => (await import('./assignment/assignment.reminder.ts')).taskReminder},
   records: {
     ...committees.record,
     ItemNote: privateNoteRecord,

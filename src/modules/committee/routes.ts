@@ -1,3 +1,4 @@
+import {serveBulkAction} from '#services/bulk-actions'
 import type {PageRouteRegistrar} from '#web'
 import {agendaRoutes, interestDeclarationRoutes} from './agenda/agenda-item.routes.ts'
 import {agendaAttachmentRoutes} from './agenda/agenda-papers.routes.ts'
@@ -23,6 +24,7 @@ import {proceedingsRoutes} from './proceedings/proceedings.routes.ts'
 import {questionRoutes} from './question/question.routes.ts'
 import {citationRoutes} from './register/citation.routes.ts'
 import {resolutionRegisterRoutes} from './register/register.routes.ts'
+import {bulkActions} from './register/task.bulk.ts'
 import {orderRequestRoutes} from './resolution/order-request.routes.ts'
 import {resolutionRoutes} from './resolution/resolution.routes.ts'
 import {resolutionLetterRoutes} from './resolution/resolution-letter.routes.ts'
@@ -52,6 +54,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   roomRoutes(router, deps)
   proceedingsRoutes(router, deps)
   correctionRoutes(router, deps)
+  for (const action of bulkActions) serveBulkAction(router, deps, action)
   resolutionRegisterRoutes(router, deps)
   assignmentRoutes(router, deps)
   citationRoutes(router, deps)

@@ -112,6 +112,8 @@ export const compliance: Module = {
   api: {area: 'compliance', operations: async () => (await import('./api.ts')).operations},
   pages: {under: ['compliance'], read: async () => (await import('./routes.ts')).routes},
   lists: async () => (await import('./lists.ts')).lists,
+  bulkActions: async () => (await import('./follow-up/follow-up.bulk.ts')).bulkActions,
+  reminders: {RuleResult: async () => (await import('./follow-up/follow-up.reminder.ts')).resultReminder},
   abilities,
   // Officials without a role get no menu entry, because their own results appear in their personnel file.
   nav: [

@@ -134,8 +134,20 @@ export const listDatedResults = (db: Reader, visible: Expression<SqlBool>, filte
   queryByUrgency<DatedResult>(db, visible, filter, {from: null, limit: Number.MAX_SAFE_INTEGER}, datedSelection)
 
 /** Reads results without a permission check, in no particular order. */
-export const listResultsByIds = (db: Reader, ids: readonly string[]): Promise<ResultRow[]> =>
-  readInBatches(new Set(ids), (some) => selectResultsWithUnit(db).where('ruleResult.id', 'in', some))
+export const listResultsByIds = (
+  db: Reader,
+  ids: readonly string[],
+  visible?: Expression<SqlBool>,
+): Promise<ResultRow[]> =>
+  readInBatches(new Set(ids), (some) => {
+    const query = selectResultsWithUnit(db).where('ruleResult.id', 'in', some)
+    return visible ? query.where(visible) : query
+  })
+
+export async function hasResultAmong(db: Reader, ids: readonly string[], visible: Expression<SqlBool>) {
+  const query = db.selectFrom('ruleResult').select('ruleResult.id').where(visible).limit(sql.lit(1))
+  return (await readInBatches(ids, (some) => query.where('ruleResult.id', 'in', some))).length > 0
+}
 
 /**
  * Lists the compliance results whose outcome will change by `until` if nobody acts. Either a duty reaches its deadline,

@@ -8,7 +8,7 @@ import {hasRoleBeyondSingleRecord} from './compliance-roles.ts'
 import {canListExceptions} from './follow-up/exception.tasks.ts'
 import {findingFromResultsHref} from './follow-up/finding.store.ts'
 import {breachCoveredByExceptionCondition, loadFollowUpStatusLookup} from './follow-up/follow-up.store.ts'
-import {exceptionsPath} from './follow-up/follow-up.ts'
+import {canManageFollowUp, exceptionsPath, resultSubject} from './follow-up/follow-up.ts'
 import {actionableOutcomes} from './result.ts'
 import {countVisibleResults, sumResultCounts} from './result-counts.store.ts'
 import {
@@ -196,6 +196,10 @@ export const resultList = defineList<ListedResult>({
       columns: await buildResultColumns(deps.db, reading, today),
       shown: ['record', 'unit', 'outcome', 'heading', 'found', 'dueOn', 'since'],
       href: ({id}) => compliancePaths.result(id),
+      ticks: {
+        kind: resultSubject,
+        idOf: (row) => (isWholeResult(row) && !canManageFollowUp(deps.modules, ability, row) ? null : row.id),
+      },
       search: {hint: 'compliance.result.list.search', isOwn: true},
       filters: () => loadResultFilters(request, reading, filter),
       notes: [t('list.covers.readable')],

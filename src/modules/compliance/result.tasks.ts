@@ -19,7 +19,7 @@ import {
   loadFollowUpsWithProgress,
   selectFollowUpResults,
 } from './follow-up/follow-up.store.ts'
-import {canManageFollowUp, formatResultKey, isExceptionInForce} from './follow-up/follow-up.ts'
+import {canManageFollowUp, formatResultKey, isAssignmentPending} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
 import type {ResultCount} from './result.ts'
 import {sumResultCounts} from './result-counts.store.ts'
@@ -93,9 +93,7 @@ export const assignedResultTasks: TaskLoader = async (deps, caller) => {
     ...(await listAssignedFollowUps(db, actor.accountId)),
     ...toReassign,
   ])
-  const open = assigned.filter(
-    ({settledOn, exceptions}) => !settledOn && !exceptions.some((it) => isExceptionInForce(it, today)),
-  )
+  const open = assigned.filter((followUp) => isAssignmentPending(followUp, today))
   if (open.length === 0) return []
   const subjects = open.map(({subject}) => subject)
   const visible = buildVisibleResultsCondition(db, deps, ability, subjects)

@@ -1,5 +1,7 @@
+import {serveBulkAction} from '#services/bulk-actions'
 import type {PageRouteRegistrar} from '#web'
 import {ruleChangeRoutes} from './change/change.routes.ts'
+import {bulkActions} from './follow-up/follow-up.bulk.ts'
 import {followUpRoutes} from './follow-up/follow-up.routes.ts'
 import {forecastRoutes} from './forecast/forecast.routes.ts'
 import {lookBackRoutes} from './look-back/look-back.routes.ts'
@@ -11,6 +13,7 @@ import {yearRoutes} from './year.routes.ts'
 
 /** All routes of the compliance module, in matching order. */
 export const routes: PageRouteRegistrar = (router, deps) => {
+  for (const action of bulkActions) serveBulkAction(router, deps, action)
   resultRoutes(router, deps)
   followUpRoutes(router, deps)
   statementRoutes(router, deps)

@@ -33,6 +33,7 @@ export const buildBulkContext = (
   ability,
   actor,
   today: deps.clock.today(),
+  lang,
   t: translator(lang),
 })
 

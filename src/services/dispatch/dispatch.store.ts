@@ -81,7 +81,7 @@ export const listUndeliveredDispatches = cachedQuery(
 
 /** The open accounts that hold one of these roles for a unit today. */
 export async function listRecipientsByRole(
-  {db, clock, modules}: Deps,
+  {db, clock, modules}: Pick<Deps, 'clock' | 'modules'> & {db: Reader},
   roles: Role[],
   unitId: string,
 ): Promise<DispatchRecipient[]> {

@@ -66,7 +66,7 @@ async function wipeBatch(tx: Tx, subject: string, ids: string[], keepIssued: rea
   await inBatches(issuedIds, (some) => wipeOriginals(tx, some))
   for (const table of ['documentWording', 'documentDraft'] as const)
     await db.deleteFrom(table).where('subjectId', 'in', ids).execute()
-  for (const table of ['textBasis', 'invariantViolation'] as const)
+  for (const table of ['textBasis', 'invariantViolation', 'reminder'] as const)
     await db.deleteFrom(table).where('recordId', 'in', ids).execute()
   const events = await of('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')

@@ -1,7 +1,7 @@
 // The declaration of an action on many records, which every list of such records offers for its ticked rows.
 import {type Ability, type Actor, type Deps, listEnabledModules, type Reader, type Translate, type Tx} from '#core'
-import type {Problem} from '#lib'
-import type {Day} from '#thai'
+import {type Problem, Refusal} from '#lib'
+import type {Day, Lang} from '#thai'
 import type {Fields, Input, WidgetOverrides} from '#web'
 import type {ListQuery, ListRequest} from './list.ts'
 
@@ -15,6 +15,7 @@ export type BulkContext = {
   ability: Ability
   actor: Actor
   today: Day
+  lang: Lang
   t: Translate
 }
 
@@ -82,4 +83,16 @@ export const defineBulkAction = <Row extends {id: string}, F extends Fields, RF 
 export async function listBulkActions({deps, ability, actor}: Pick<ListRequest, 'deps' | 'ability' | 'actor'>) {
   const declared = await Promise.all(listEnabledModules(deps, {ability}).map((module) => module.bulkActions?.() ?? []))
   return declared.flat().filter((action) => action.allows(ability, actor))
+}
+
+/** Runs the checks of one record, and returns the messages of the `Refusal` that they throw. */
+export async function listRefusals(t: Translate, check: () => unknown): Promise<string[]> {
+  try {
+    await check()
+    return []
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    const messages = error.problems.length > 0 ? error.problems.map(({message}) => message) : [error.reason]
+    return messages.map(({key, values}) => t(key, values))
+  }
 }

@@ -5,8 +5,10 @@ export {
   type BulkAction,
   type BulkContext,
   type BulkOutcome,
+  type BulkPlan,
   defineBulkAction,
   listBulkActions,
+  listRefusals,
 } from './bulk-action.ts'
 export {buildDataCell} from './cells.ts'
 export {applyFilterFormFields} from './filter-fields.ts'

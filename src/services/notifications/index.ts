@@ -6,7 +6,9 @@ import {noticePreferences} from './notice.store.ts'
 import {notifyOfChanges, sendDigests} from './notify.ts'
 import {changeNotificationJob, createNoticeChangeListener, digestJob, scheduleDigests} from './planning.ts'
 
+export {selectAccountsAcceptingRequestMail} from './notice.store.ts'
 export {lineChatMessagePath} from './notice.ts'
+export {notifyAccountsSoon} from './planning.ts'
 
 export const notifications: Module = {
   name: 'notice',

@@ -1,4 +1,4 @@
-import {entity, lockRow, type Reader, type Writer} from '#core'
+import {entity, lockRow, type Reader, readInBatches, type Writer} from '#core'
 import type {Day} from '#thai'
 import type {NotificationStateTable} from './tables.ts'
 
@@ -60,3 +60,16 @@ export const saveNotificationState = (db: Writer, row: NotificationStateTable, r
   rowExists
     ? db.updateTable('noticeTold').set(row).where('accountId', '=', row.accountId).execute()
     : db.insertInto('noticeTold').values(row).execute()
+
+/** Selects the accounts that have an address and have not turned off emails about requests. */
+export async function selectAccountsAcceptingRequestMail(db: Reader, ids: readonly string[]): Promise<string[]> {
+  const rows = await readInBatches(ids, (some) =>
+    reachable(db)
+      .leftJoin('noticeChoice', 'noticeChoice.accountId', 'account.id')
+      .where('account.id', 'in', some)
+      .where((where) =>
+        where.or([where('noticeChoice.asked', 'is', null), where('noticeChoice.asked', '<>', 'never')]),
+      ),
+  )
+  return rows.map(({id}) => id)
+}

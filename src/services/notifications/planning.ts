@@ -1,7 +1,7 @@
 // Schedules the notification jobs. When records change, only their IDs are queued. A background job later works out
 // whom to notify.
 
-import {type Deps, insertMany, type Listener} from '#core'
+import {type Deps, insertMany, type Listener, type Tx} from '#core'
 import {idPattern, newId, startOfBangkokDay} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {isMailEnabled} from '#services/mail'
@@ -36,15 +36,28 @@ export const createNoticeChangeListener = (deps: Deps): Listener => ({
       if (records.size < maxRecords && idPattern.test(subjectId))
         if (!readOnlyEventPattern.test(type) && !ignoredSubjects.includes(subject)) records.set(subjectId, subject)
     if (records.size === 0) return
-    const rows = [...records].map(([subjectId, subject]) => ({id: newId(), subject, subjectId}))
-    await insertMany(db, 'noticeChange', rows)
-    await scheduleJob(db, {
-      kind: changeNotificationJob,
-      slot: changeNotificationJob,
-      runAt: instant(Date.parse(now) + gatherMs),
-    })
+    await queueChanges({db, now}, [...records])
   },
 })
+
+async function queueChanges({db, now}: Pick<Tx, 'db' | 'now'>, records: [subjectId: string, subject: string][]) {
+  const rows = records.map(([subjectId, subject]) => ({id: newId(), subject, subjectId}))
+  await insertMany(db, 'noticeChange', rows)
+  await scheduleJob(db, {
+    kind: changeNotificationJob,
+    slot: changeNotificationJob,
+    runAt: instant(Date.parse(now) + gatherMs),
+  })
+}
+
+/** Has these accounts checked for new tasks, however many records the transaction changes. */
+export async function notifyAccountsSoon(tx: Tx, deps: Deps, accountIds: readonly string[]): Promise<void> {
+  if (isMailEnabled(deps) && accountIds.length > 0)
+    await queueChanges(
+      tx,
+      accountIds.map((id) => [id, 'Account']),
+    )
+}
 
 /** Plans the digest job for the next 07:00 in Bangkok. */
 export async function scheduleDigests(deps: Deps): Promise<void> {

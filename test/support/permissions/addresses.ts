@@ -798,6 +798,11 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /audit/findings/export': seesAuditors,
   'POST /audit/findings/export': seesAuditors,
 
+  'GET /audit/findings/selection/assignment': audits,
+  'POST /audit/findings/selection/assignment': audits,
+  'GET /audit/findings/selection/reminder': audits,
+  'POST /audit/findings/selection/reminder': audits,
+  'GET /reminders': 'everybody',
   'GET /audit/findings/report': seesAuditors,
   'GET /audit/findings/others/new': audits,
   'POST /audit/findings/others': audits,

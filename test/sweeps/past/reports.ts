@@ -324,6 +324,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /audit/sampling/(bound|size) /audit/universe/duties /damrongtham/outside/columns /damrongtham/reports/sending
     /duties/measures/result /duties/privacy/(requests/objection|requests/own|restore) /personnel/leave/count
     /personnel/leave/totals/:half/statement /personnel/positions/from-officials
+    /(audit/findings|compliance/results|resolutions/tasks)/selection/(assignment|reminder)
     /personnel/salary-rounds/:id/letters/parts`),
   'The running of the program, which counts no people or offices.': anyOf(`
     /(accounts?|api|help|settings|health|jobs|files|seals|sign-on|search|tables|line|start|documents|traffic|reports)(/.*)?`),
@@ -343,7 +344,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
   'Open work or the state of today, with the people and offices who must act now.': anyOf(`
     / /overview /monday(/print)? /alerts /assignments(/export.xlsx)? /appraisal/(assessors|waiting|waiting/export.xlsx)
     /appraisals/to-(assess|review) /audit /audits /audit/findings(/export.xlsx|/urgent)? /audit/torts(/export.xlsx)?
-    /audit/coverage(/export.xlsx)?
+    /audit/coverage(/export.xlsx)? /reminders
     /audit/requests(/export.xlsx)? /committees/seats(/export.xlsx)?
     /audit/quality(/improvements)? /compliance((/exceptions|/results)(/export.xlsx)?)? /committees
     /damrongtham(/links|/links/export.xlsx|/permissions)? /decisions(/folder|/folder/print|/paper|/proposed)? /duties/late

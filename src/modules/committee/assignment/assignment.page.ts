@@ -10,6 +10,7 @@ import {addresseeName, formatHandwrittenChangesNote} from '../oversight/letter.p
 import {type LetterDocument, letterPrintPath} from '../oversight/letter.ts'
 import {projectPath} from '../oversight/oversight.ts'
 import {resolutionTaskPath, resolutionTasksPath} from '../register/register.ts'
+import {resolutionSubject} from '../resolution/resolution.ts'
 import {resolutionLettersPath} from '../resolution/resolution-letter.ts'
 import type {AssignedLetter, AssignedTask} from './assignment.store.ts'
 import {
@@ -101,6 +102,11 @@ export function assignedTaskPage(
     href: `${resolutionTaskPath(id)}/correction`,
     icon: 'pencil',
   }
+  const history = {
+    label: t('assignment.history'),
+    href: withQuery('/trail', {subject: resolutionSubject, id: task.resolutionId}),
+    icon: 'clock',
+  }
   const letter = {
     text: t('assignment.reach.write'),
     href: withQuery(`${resolutionLettersPath(task.resolutionId)}/new`, {to: who}),
@@ -117,7 +123,7 @@ export function assignedTaskPage(
     badge: assignedTaskBadge(task, reader),
     secrecy: task.secrecy === 'open' ? null : {tone: 'attention', label: t(`agenda.secrecy.${task.secrecy}`)},
     action: isOwner && !isTaskClosed(task) ? answer : reached && isOpen ? record : null,
-    menu: reached ? [correction] : [],
+    menu: reached ? [correction, history] : [],
     reach:
       reached && isOpen
         ? buildReminderNotice(reached, isOwnerKnownUnitOrOfficial(task), path, task.dueOn, [letter], t)

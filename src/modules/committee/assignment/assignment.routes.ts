@@ -36,7 +36,7 @@ import {
   findOwnAssignedLetter,
   findOwnAssignedTask,
   findVisibleOversightLetter,
-  listOfficialAccounts,
+  listTaskOwnerAccounts,
   loadResolutionText,
 } from './assignment.store.ts'
 import {
@@ -69,12 +69,9 @@ async function listNamesWithAccess(
   return names
 }
 
-async function listTaskRecipients(deps: Deps, {id, ownerUnitId, ownerOfficialId}: AssignedTask): Promise<string[]> {
-  const people = [
-    ...(ownerUnitId ? await listRecipientsByRole(deps, [...assignmentUnitRoles], ownerUnitId) : []),
-    ...(ownerOfficialId ? await listOfficialAccounts(deps.db, ownerOfficialId) : []),
-  ]
-  return listNamesWithAccess(deps, people, (ability) => findOwnAssignedTask(deps.db, ability, id))
+async function listTaskRecipients(deps: Deps, task: AssignedTask): Promise<string[]> {
+  const people = await listTaskOwnerAccounts(deps, task)
+  return listNamesWithAccess(deps, people, (ability) => findOwnAssignedTask(deps.db, ability, task.id))
 }
 
 /**

@@ -12,10 +12,18 @@ import {
 } from '#core'
 import {pluckIds} from '#lib'
 import {outOfServiceCondition} from '#modules/personnel'
+import {listRecipientsByRole} from '#services/dispatch'
 import type {Day} from '#thai'
 import {unsignedLetterNumberPlaceholder} from '../oversight/letter.ts'
 import {tasksReadableCondition} from '../resolution/resolution.store.ts'
-import {assignedLetterPath, assignedTaskPath, oversightLetterSubject, resolutionTaskSubject} from './assignment.ts'
+import {
+  assignedLetterPath,
+  assignedTaskPath,
+  assignmentUnitRoles,
+  oversightLetterSubject,
+  resolutionTaskSubject,
+  type TaskOwnerIds,
+} from './assignment.ts'
 
 export const listOfficialTaskIds = cachedQuery((db: Reader, {officialId, day}: {officialId: string; day: string}) =>
   db
@@ -165,6 +173,15 @@ export const listOfficialAccounts = (db: Reader, officialId: string) =>
     .where('officialId', '=', officialId)
     .where('closedAt', 'is', null)
     .execute()
+
+/** Lists the accounts that answer for a task's owner. Secrecy or a recusal may still hide the task from them. */
+export const listTaskOwnerAccounts = async (
+  deps: Parameters<typeof listRecipientsByRole>[0],
+  {ownerUnitId, ownerOfficialId}: TaskOwnerIds,
+) => [
+  ...(ownerUnitId ? await listRecipientsByRole(deps, [...assignmentUnitRoles], ownerUnitId) : []),
+  ...(ownerOfficialId ? await listOfficialAccounts(deps.db, ownerOfficialId) : []),
+]
 
 /**
  * Registers resolution tasks and oversight letters as record types, only so that files can be attached to their

@@ -1,4 +1,4 @@
-import {assertVersionUnchanged, type Deps, hasChangedFields, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, hasChangedFields, type Reader, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {findAccountActor} from '#services/accounts'
 import type {ResponsibilityHolder} from '#services/handover'
@@ -9,12 +9,13 @@ import {
   type SignatureHandler,
   withdrawPaperEntries,
 } from '#services/signatures'
+import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {assignTaskToOwners, listTaskRowsPerOwner, removeAnswerFiles} from '../assignment/assignment.actions.ts'
 import {answerFileFields, multiOwnerTaskFields} from '../assignment/assignment.fields.ts'
 import {isOwnerKnownUnitOrOfficial, resolutionTaskSubject} from '../assignment/assignment.ts'
-import {isSameOwner} from '../assignment/owner.ts'
+import {isSameOwner, type TaskOwner} from '../assignment/owner.ts'
 import {resolveTaskOwners} from '../resolution/resolution.actions.ts'
 import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
 import {resolutions, resolutionTasks} from '../resolution/resolution.store.ts'
@@ -173,6 +174,29 @@ export const sharedTaskCorrection = resolutionTasks.correction({
   },
 })
 
+/** Selects the agenda items that concern an official or from which the official is recused. */
+export async function listItemsConcerningOwner(
+  db: Reader,
+  {accountId, officialId}: Pick<ResponsibilityHolder, 'accountId' | 'officialId'>,
+  itemIds: readonly string[],
+  today: Day,
+): Promise<string[]> {
+  const actor = accountId ? await findAccountActor(db, accountId, today) : null
+  const concerning = actor
+    ? await listItemsHiddenFromTaskOwner(db, actor, today)
+    : (await listAgendaItemParties(db, itemIds)).flatMap((party) =>
+        party.officialId === officialId ? party.itemId : [],
+      )
+  return itemIds.filter((id) => concerning.includes(id))
+}
+
+/** Gives one row of a task to another owner. The caller must check the permission and the owner. */
+export async function changeTaskOwner(tx: Tx, id: string, owner: TaskOwner, reason: string): Promise<void> {
+  const row = await resolutionTasks.locked(tx, id, null)
+  await clearOwnerGroupName(tx, row, reason)
+  await resolutionTasks.change(tx, row, owner, 'task-corrected', {reason})
+}
+
 /**
  * Reassigns a resolution's task to another person. Progress that was already reported keeps its author.
  * @throws Refusal not-found; conflict: the item concerns the new owner, who could therefore never see the task
@@ -185,10 +209,7 @@ export async function reassignResolutionTask(
 ): Promise<void> {
   const row = await editableTask(tx, id)
   if (row.doneOn !== null) throw conflict('resolutions.problem.changedMeanwhile')
-  const actor = to.accountId ? await findAccountActor(tx.db, to.accountId, tx.today) : null
-  const isConcerned = actor
-    ? (await listItemsHiddenFromTaskOwner(tx.db, actor, tx.today)).includes(row.itemId)
-    : (await listAgendaItemParties(tx.db, [row.itemId])).some(({officialId}) => officialId === to.officialId)
-  if (isConcerned) throw conflict('resolutions.problem.concernsOwner')
+  if ((await listItemsConcerningOwner(tx.db, to, [row.itemId], tx.today)).length > 0)
+    throw conflict('resolutions.problem.concernsOwner')
   await resolutionTasks.change(tx, row, {who: to.name, ownerOfficialId: to.officialId}, 'task-corrected', {reason})
 }

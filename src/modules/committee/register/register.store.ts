@@ -1,5 +1,14 @@
 import {sql} from 'kysely'
-import {type Ability, columnMatchesSearch, forceJoinOrder, type Reader, visible} from '#core'
+import {
+  type Ability,
+  columnMatchesSearch,
+  forceJoinOrder,
+  lockRow,
+  type Reader,
+  readInBatches,
+  visible,
+  type Writer,
+} from '#core'
 import {tasksReadableCondition} from '../resolution/resolution.store.ts'
 import {findCandidateResolutionDates} from './search.store.ts'
 
@@ -129,3 +138,14 @@ export type ResolutionTaskRow = Awaited<ReturnType<typeof listVisibleResolutionT
 
 export const findVisibleResolutionTask = (db: Reader, ability: Ability, id: string) =>
   selectVisibleTasks(db, ability).where('resolutionTask.id', '=', id).executeTakeFirst()
+
+export const listVisibleTasksByIds = (db: Reader, ability: Ability, ids: readonly string[]) =>
+  readInBatches(ids, (some) => selectVisibleTasks(db, ability).where('resolutionTask.id', 'in', some))
+
+export const listTasksOfSameResolutions = (db: Reader, tasks: readonly {resolutionId: string}[]) =>
+  readInBatches(new Set(tasks.map(({resolutionId}) => resolutionId)), (some) =>
+    db.selectFrom('resolutionTask').selectAll().where('resolutionId', 'in', some),
+  )
+
+export const lockResolutionTasks = (db: Writer, ids: readonly string[]) =>
+  readInBatches(ids, (some) => lockRow(db, db.selectFrom('resolutionTask').select('id').where('id', 'in', some)))

@@ -15,7 +15,7 @@ import {createStartDateFinder} from '#services/settings'
 import {daysBetween} from '#thai'
 import {buildTranslatedOptions, withQuery} from '#web'
 import {choiceFilter, readFilters} from '#web/fields'
-import {assignedTaskPath, isOwnerKnownUnitOrOfficial} from '../assignment/assignment.ts'
+import {assignedTaskPath, isOwnerKnownUnitOrOfficial, resolutionTaskSubject} from '../assignment/assignment.ts'
 import {committeeColumn} from '../meeting/list-parts.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {earliestMeetingDatesSource} from '../statistics/statistics.store.ts'
@@ -143,6 +143,7 @@ export const resolutionTaskList = defineList<Row>({
       },
       isSecretRow: isSecretMatter,
       href: ({id}) => assignedTaskPath(id),
+      ticks: {kind: resolutionTaskSubject},
       rowActions: (row) =>
         row.doneOn === null && can(ability, 'edit', resolutionSubject, row)
           ? [

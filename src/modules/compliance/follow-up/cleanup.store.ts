@@ -3,7 +3,12 @@ import {inBatches, type RecordedEvent, type Tx} from '#core'
 import {pluckIds} from '#lib'
 import {withdrawRequest} from '#services/approvals'
 import {wipeDataAttachedToRecords} from '#services/disposal'
-import {findResultFollowUp, followUpsOfRecords, listFollowUpExceptions} from './follow-up.store.ts'
+import {
+  findNewestPastResultId,
+  findResultFollowUp,
+  followUpsOfRecords,
+  listFollowUpExceptions,
+} from './follow-up.store.ts'
 import {exceptionSubject, followUpSubject, isExceptionPending, resultExceptions, resultFollowUps} from './follow-up.ts'
 
 /**
@@ -39,8 +44,7 @@ export async function moveFollowUpsAfterMerge(tx: Tx, events: readonly RecordedE
       await db.updateTable('resultFinding').set({subjectId: officialId}).where('subjectId', '=', id).execute()
     for (const followUp of await followUpsOfRecords(db, [id])) {
       if (officialId && !(await findResultFollowUp(db, {...followUp, subjectId: officialId}))) {
-        const past = db.selectFrom('ruleResultPast').select('id').orderBy('id', 'desc').limit(1)
-        const assignedAfter = (await past.executeTakeFirst())?.id ?? null
+        const assignedAfter = await findNewestPastResultId(db)
         await resultFollowUps.change(tx, followUp, {subjectId: officialId, assignedAfter}, 'moved')
         continue
       }

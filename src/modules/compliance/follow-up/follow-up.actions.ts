@@ -8,24 +8,41 @@ import {
   type Tx,
 } from '#core'
 import type {Rule} from '#core/rules'
-import {conflict, forbidden, invalidField, orNotFound} from '#lib'
-import {assertOfficialRemainsInUnit} from '#modules/personnel'
-import {findAccountActor} from '#services/accounts'
+import {conflict, forbidden, invalidField, orNotFound, pluckIds} from '#lib'
+import {assertOfficialRemainsInUnit, loadLastServiceDayLookup} from '#modules/personnel'
+import {findAccountActor, getCachedActorAndAbility} from '#services/accounts'
 import {attachUploads} from '#services/files'
 import type {ResponsibilityHolder} from '#services/handover'
 import {removeScans} from '#services/signatures'
+import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {currentRuleCatalogue} from '../catalogue.ts'
 import {resultRecordUnitId} from '../result.ts'
-import {listResultHistory, type ResultRow, resultById} from '../result-list.store.ts'
+import {hasResultAmong, listResultsByIds, type ResultRow, resultById} from '../result-list.store.ts'
 import {requiredRuleFacts} from '../rule-facts.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
-import {findResultFollowUp, resolveResultId} from './follow-up.store.ts'
-import {canManageFollowUp, followUpSubject, isAssignee, pickResultKey, resultFollowUps} from './follow-up.ts'
+import {
+  findNewestPastResultId,
+  findResultFollowUp,
+  listAssignableAccounts,
+  lockFollowUpsOfResults,
+  resolveResultId,
+} from './follow-up.store.ts'
+import {
+  canManageFollowUp,
+  followUpSubject,
+  formatResultKey,
+  isAssignee,
+  pickResultKey,
+  resultFollowUps,
+} from './follow-up.ts'
 import type {ResultFollowUpTable} from './tables.ts'
 
 export const findVisibleResult = (deps: Deps, db: Reader, ability: Ability, id: string) =>
   resultById(db, buildVisibleResultsCondition(db, deps, ability), id)
+
+export const listVisibleResults = (deps: Deps, db: Reader, ability: Ability, ids: readonly string[]) =>
+  listResultsByIds(db, ids, buildVisibleResultsCondition(db, deps, ability))
 
 /**
  * The permission needed to follow up a compliance result. `answer` covers explaining the result and requesting an
@@ -51,20 +68,20 @@ export async function requireResultAccess(deps: Deps, db: Reader, caller: Caller
  */
 export async function lockFollowUp(tx: Tx, deps: Deps, resultId: string, part: FollowUpAccess, version: number | null) {
   const {result, rule, followUp: known} = await requireResultAccess(deps, tx.db, tx.caller, resultId, part)
-  const followUp = await resultFollowUps.locked(tx, known?.id ?? (await createFollowUp(tx, result, rule)), null)
+  const followUp = await resultFollowUps.locked(tx, known?.id ?? (await createFollowUps(tx, deps, [result]))[0]!, null)
   if (known && version !== null) assertVersionUnchanged(followUp, version)
   return {result, rule, followUp}
 }
 
-async function createFollowUp(tx: Tx, result: ResultRow, rule: Rule): Promise<string> {
+async function createFollowUps(tx: Tx, deps: Deps, results: readonly ResultRow[]): Promise<string[]> {
+  const {rules} = currentRuleCatalogue(deps)
+  const rows = results.map((result) => ({
+    ...pickResultKey(result),
+    unitId: resultRecordUnitId(result),
+    fact: requiredRuleFacts(rules.get(result.ruleId) as Rule)[0] ?? '',
+  }))
   try {
-    return (
-      await resultFollowUps.insert(tx, {
-        ...pickResultKey(result),
-        unitId: resultRecordUnitId(result),
-        fact: requiredRuleFacts(rule)[0] ?? '',
-      })
-    ).id
+    return await resultFollowUps.insertAll(tx, rows)
   } catch (error) {
     throw isDuplicateKeyError(error) ? conflict('refusal.changed') : error
   }
@@ -81,19 +98,74 @@ const unassigned = {assigneeId: null, assigneeName: null, assignedOn: null, dueO
 export async function assignResult(tx: Tx, deps: Deps, resultId: string, input: Assignment | null, version: number) {
   const {result, followUp} = await lockFollowUp(tx, deps, resultId, 'direct', version)
   if (!input) return resultFollowUps.change(tx, followUp, unassigned, 'unassigned')
-  const actor = input.assigneeId === null ? null : await findAccountActor(tx.db, input.assigneeId, tx.today)
-  if (input.assigneeId !== null && !actor) throw invalidField('assigneeId', 'form.choiceUnknown')
-  if (actor && !(await findVisibleResult(deps, tx.db, await deps.abilityOf(actor, tx.db), resultId)))
-    throw invalidField('assigneeId', 'resultFollowUp.problem.cannotRead')
-  if (actor) await assertOfficialRemainsInUnit(tx.db, 'assigneeId', {...actor, unitId: null}, tx.today, input.dueOn)
-  const [latest] = await listResultHistory(tx.db, result, 1)
-  const anew = {assignedAfter: latest?.id ?? null, correctedOn: null}
-  await resultFollowUps.change(
-    tx,
-    followUp,
-    {...input, ...anew, assigneeName: actor?.name ?? input.assigneeName},
-    'assigned',
+  const assignee = await loadAssignee(tx, deps, input, [result])
+  await assignee.assertAccepts(result, input.dueOn)
+  await saveAssignments(tx, deps, [{result, assignment: {...input, assigneeName: assignee.name}}])
+}
+
+/**
+ * Loads the person whom a form names, with the check that this person can be assigned one of the results.
+ * @throws Refusal invalid: the account is closed or unknown
+ */
+export async function loadAssignee(
+  {db, today}: {db: Reader; today: Day},
+  deps: Deps,
+  {assigneeId, assigneeName}: Pick<Assignment, 'assigneeId' | 'assigneeName'>,
+  results: readonly ResultRow[],
+) {
+  if (assigneeId === null) return {name: assigneeName, assertAccepts: async () => {}}
+  const actor = await findAccountActor(db, assigneeId, today)
+  if (!actor) throw invalidField('assigneeId', 'form.choiceUnknown')
+  const ability = await deps.abilityOf(actor, db)
+  const readable = new Set(pluckIds(await listVisibleResults(deps, db, ability, pluckIds(results))))
+  const checkedDays = new Map<Day | null, Promise<void>>()
+  return {
+    name: actor.name,
+    /** @throws Refusal invalid: the person may not read the result, or leaves before it is due */
+    async assertAccepts({id}: ResultRow, dueOn: Day | null): Promise<void> {
+      if (!readable.has(id)) throw invalidField('assigneeId', 'resultFollowUp.problem.cannotRead')
+      await checkedDays.getOrInsertComputed(dueOn, () =>
+        assertOfficialRemainsInUnit(db, 'assigneeId', {...actor, unitId: null}, today, dueOn),
+      )
+    },
+  }
+}
+
+/** Lists the people who still work here and may read at least one of the results. */
+export async function listAssigneeOptions(deps: Deps, results: readonly ResultRow[]) {
+  const {db} = deps
+  const today = deps.clock.today()
+  const accounts = results.length > 0 ? await listAssignableAccounts(db, today) : []
+  const lastDayOf = await loadLastServiceDayLookup(
+    db,
+    accounts.flatMap(({officialId}) => officialId ?? []),
   )
+  const ids = pluckIds(results)
+  const subjects = [...new Set(results.map(({subject}) => subject))]
+  const options: {value: string; label: string}[] = []
+  for (const account of accounts) {
+    if ((lastDayOf(account.officialId, null) ?? today) < today) continue
+    const {ability} = await getCachedActorAndAbility(deps, account, today, {stores: false})
+    if (await hasResultAmong(db, ids, buildVisibleResultsCondition(db, deps, ability, subjects)))
+      options.push({value: account.id, label: account.name})
+  }
+  return options
+}
+
+/** Writes assignments that have passed their checks, and creates the follow-ups that do not exist yet. */
+export async function saveAssignments(
+  tx: Tx,
+  deps: Deps,
+  assigned: readonly {result: ResultRow; assignment: Assignment}[],
+): Promise<void> {
+  const results = assigned.map(({result}) => result)
+  const existing = await lockFollowUpsOfResults(tx.db, results)
+  const missing = results.filter((result) => !existing.has(formatResultKey(result)))
+  if (missing.length > 0) await createFollowUps(tx, deps, missing)
+  const followUps = missing.length > 0 ? await lockFollowUpsOfResults(tx.db, results) : existing
+  const anew = {assignedAfter: await findNewestPastResultId(tx.db), correctedOn: null}
+  for (const {result, assignment} of assigned)
+    await resultFollowUps.change(tx, followUps.get(formatResultKey(result))!, {...assignment, ...anew}, 'assigned')
 }
 
 /** Reassigns a result to a successor, with the same due date and instruction. */

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {conflict, type Problem} from '#lib'
+import {conflict} from '#lib'
 import {buildSubmitForApprovalForm, decisionPath} from '#services/approvals'
 import {listFileViews} from '#services/files'
 import {serveList} from '#services/lists'
@@ -12,7 +12,6 @@ import {
 } from '#services/signatures'
 import type {Day} from '#thai'
 import {type Ctx, correctionReason, field, formGroup, type PageRouteRegistrar, translatorFor} from '#web'
-import {buildFieldError} from '#web/fields'
 import {compliancePaths} from '../addresses.ts'
 import {resultHeading} from '../result-view.ts'
 import {
@@ -25,8 +24,15 @@ import {
 import {assertCanRequestException, endException, recordPaperException, requestException} from './exception.actions.ts'
 import {exceptionList} from './exception.list.ts'
 import {exceptionApproval} from './exception.paper.ts'
-import {assignResult, type FollowUpAccess, recordResultExplanation, requireResultAccess} from './follow-up.actions.ts'
-import {listAssignableAccounts, listFollowUpExceptions} from './follow-up.store.ts'
+import {
+  assignResult,
+  type FollowUpAccess,
+  listAssigneeOptions,
+  recordResultExplanation,
+  requireResultAccess,
+} from './follow-up.actions.ts'
+import {assignmentFields, problemIf, validateAssignment} from './follow-up.fields.ts'
+import {listFollowUpExceptions} from './follow-up.store.ts'
 import {followUpSubject, isExceptionPending, ruleExceptionApprovalKindName} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 
@@ -49,12 +55,9 @@ async function load(ctx: Ctx, deps: Deps, part: FollowUpAccess) {
 
 type FollowUpFormData = Awaited<ReturnType<typeof load>>
 
-const problemIf = (isWrong: unknown, name: string, key: string): Problem[] =>
-  isWrong ? [buildFieldError(name, `resultFollowUp.problem.${key}`)] : []
-
 export const followUpRoutes: PageRouteRegistrar = (router, deps) => {
   serveList(router, deps, exceptionList)
-  const {db, clock} = deps
+  const {clock} = deps
   const notAhead = (name: string, day?: Day | null) => problemIf(day && day > clock.today(), name, 'notYet')
   const lead = ({result, ruleTitle}: FollowUpFormData) => ({record: result.label, rule: ruleTitle})
   const version = ({followUp}: FollowUpFormData) => followUp?.version ?? 0
@@ -71,26 +74,15 @@ export const followUpRoutes: PageRouteRegistrar = (router, deps) => {
     load: (ctx) => load(ctx, deps, 'direct'),
     lead,
     version,
-    fields: {
-      assigneeId: field.reference({...optional, help: true}),
-      assigneeName: field.text(200, {...optional, label: 'resultFollowUp.withoutAccount', help: true}),
-      assignedOn: field.actDay(),
-      dueOn: field.plannedDay({...optional, help: true}),
-      instruction: field.textarea(2000, {...optional, rows: 3}),
-      remove: field.checkbox(),
-    },
+    fields: {...assignmentFields, remove: field.checkbox()},
     uncheckedIf: 'remove',
-    async widgets({followUp}) {
-      const options = (await listAssignableAccounts(db, clock.today())).map(({id, name}) => ({value: id, label: name}))
+    async widgets({result, followUp}) {
+      const options = await listAssigneeOptions(deps, [result])
       return {assigneeId: {options}, ...(!followUp?.assigneeName && {remove: null})}
     },
     values: ({followUp}) => followUp && {...followUp, assigneeName: followUp.assigneeId ? null : followUp.assigneeName},
     suggest: ({followUp}) => ({assignedOn: followUp?.assignedOn ?? clock.today()}),
-    check: ({assigneeId, assigneeName, assignedOn, dueOn}) => [
-      ...problemIf((assigneeId === null) === (assigneeName === null), 'assigneeId', 'oneAssignee'),
-      ...notAhead('assignedOn', assignedOn),
-      ...problemIf(dueOn && assignedOn && dueOn < assignedOn, 'dueOn', 'beforeAssigned'),
-    ],
+    check: (input) => validateAssignment(input, clock.today()),
     run: (tx, {result}, {remove, ...input}, sent) =>
       assignResult(tx, deps, result.id, remove ? null : input, sent.version),
   })

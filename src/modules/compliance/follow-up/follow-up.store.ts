@@ -7,6 +7,7 @@ import {
   compileSqlCondition,
   inBatches,
   listEnabledModulesFromAbility,
+  lockRow,
   type Module,
   type Reader,
   readInBatches,
@@ -17,6 +18,7 @@ import {
   sqlTrue,
   subqueryHasId,
   visible,
+  type Writer,
 } from '#core'
 import {createObjectCache, pluckIds} from '#lib'
 import {selectRoleHolders} from '#services/accounts'
@@ -44,6 +46,19 @@ export const followUpById = (db: Reader, id: string) => selectFollowUps(db).wher
 
 export const followUpsOfRecords = (db: Reader, ids: readonly string[]): Promise<ResultFollowUpTable[]> =>
   readInBatches(new Set(ids), (some) => selectFollowUps(db).where('subjectId', 'in', some))
+
+/** Locks the follow-ups of the results' records, and returns them by result key. */
+export async function lockFollowUpsOfResults(db: Writer, results: readonly ResultKey[]) {
+  const rows = await readInBatches(new Set(results.map(({subjectId}) => subjectId)), (some) =>
+    lockRow(db, selectFollowUps(db).where('subjectId', 'in', some)),
+  )
+  return new Map(rows.map((row) => [formatResultKey(row), row]))
+}
+
+export async function findNewestPastResultId(db: Reader): Promise<string | null> {
+  const newest = db.selectFrom('ruleResultPast').select('id').orderBy('id', 'desc').limit(1)
+  return (await newest.executeTakeFirst())?.id ?? null
+}
 
 const assignees = cached(async (db) => {
   const rows = await db.selectFrom('resultFollowUp').select('assigneeId').distinct().execute()
@@ -157,7 +172,16 @@ const progressByResult = cached(async (db, ids: string[]) => {
   return new Map(found.map((followUp) => [formatResultKey(followUp), followUp]))
 })
 
-const openAssignee = (it: (ResultFollowUpTable & {settledOn: Day | null}) | undefined) =>
+/** Returns a function that gives a result's follow-up with its progress. */
+export async function loadFollowUpLookup(db: Reader, rows: readonly ResultKey[]) {
+  const found = await progressByResult(
+    db,
+    rows.map(({subjectId}) => subjectId),
+  )
+  return (row: ResultKey) => found.get(formatResultKey(row))
+}
+
+export const openAssignee = (it: (ResultFollowUpTable & {settledOn: Day | null}) | undefined) =>
   it && !it.settledOn && !it.correctedOn ? it.assigneeName : null
 
 export type FollowUpStatusLookup = Awaited<ReturnType<typeof loadFollowUpStatusLookup>>
@@ -167,12 +191,9 @@ export type FollowUpStatusLookup = Awaited<ReturnType<typeof loadFollowUpStatusL
  * exception.
  */
 export async function loadFollowUpStatusLookup(db: Reader, rows: readonly ResultKey[], today: Day) {
-  const found = await progressByResult(
-    db,
-    rows.map(({subjectId}) => subjectId),
-  )
+  const followUpOf = await loadFollowUpLookup(db, rows)
   return (row: ResultKey & {outcome: string}) => {
-    const followUp = found.get(formatResultKey(row))
+    const followUp = followUpOf(row)
     const exception =
       row.outcome === 'breached' ? followUp?.exceptions.find((each) => isExceptionInForce(each, today)) : undefined
     return {assignee: openAssignee(followUp), exceptedUntil: exception?.untilOn ?? null}
@@ -182,7 +203,7 @@ export async function loadFollowUpStatusLookup(db: Reader, rows: readonly Result
 export const listAssignableAccounts = (db: Reader, today: Day) =>
   db
     .selectFrom('account')
-    .select(['id', 'name'])
+    .select(['id', 'name', 'officialId', 'accessVersion'])
     .where('closedAt', 'is', null)
     .where('id', 'in', selectRoleHolders(db, roles, today))
     .orderBy('name')

@@ -92,6 +92,16 @@ export function findAssignmentCompletionDate(stages: readonly ResultState[]): Da
 export const isExceptionInForce = ({state, approvedOn, untilOn, revokedOn}: ResultExceptionTable, day: Day): boolean =>
   state === 'approved' && (approvedOn ?? '') <= day && day <= untilOn && (revokedOn === null || day < revokedOn)
 
+/** Whether the assignee still has work to do. An exception suspends the assignment. */
+export const isAssignmentPending = (
+  {
+    correctedOn,
+    settledOn,
+    exceptions,
+  }: {correctedOn: Day | null; settledOn: Day | null; exceptions: ResultExceptionTable[]},
+  today: Day,
+): boolean => !correctedOn && !settledOn && !exceptions.some((it) => isExceptionInForce(it, today))
+
 export const isExceptionPending = ({state}: ResultExceptionTable): boolean =>
   state === 'proposed' || state === 'returned'
 

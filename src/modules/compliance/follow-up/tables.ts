@@ -37,8 +37,8 @@ export type ResultFollowUpTable = ResultKey & {
   assigneeName: string | null
   assignedOn: Day | null
   /**
-   * The ID of the latest entry in the result's history at the time of the assignment. Only changes after that entry can
-   * show that the assigned work is complete.
+   * The ID of the latest entry in the history of results at the time of the assignment. Only changes after that entry
+   * can show that the assigned work is complete.
    */
   assignedAfter: string | null
   dueOn: Day | null

@@ -8,6 +8,7 @@ import {compliancePaths} from '../addresses.ts'
 import {loadCheckState} from '../check.store.ts'
 import {readDay} from '../day-choice.ts'
 import {loadFollowUpStatusLookup} from '../follow-up/follow-up.store.ts'
+import {resultSubject} from '../follow-up/follow-up.ts'
 import {buildRuleColumns} from '../result-list.columns.ts'
 import {
   buildResultViewContext,
@@ -85,6 +86,7 @@ export const forecastList = defineList<ForecastBreach>({
         const record = reading.judged.get(row.subject)?.duty ? null : resultRecordHref(reading, row)
         return record ?? compliancePaths.rule(row.ruleId)
       },
+      ticks: {kind: resultSubject, idOf: (row) => row.resultId},
       search: {hint: 'forecast.search'},
       filters: () => [{name: 'until', kind: 'date', label: 'forecast.field.until'}],
       notes: isReady ? [t('forecast.covers', {until}), t('forecast.scope')] : [],

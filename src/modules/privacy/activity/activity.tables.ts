@@ -73,6 +73,7 @@ const builtInActivities = {
     mandate: selfOnly,
     notice_choice: selfOnly,
     notice_told: 'logs',
+    reminder: 'logs',
     event: 'logs',
     traffic: 'logs',
     submission: 'logs',

@@ -33,7 +33,7 @@ const reasons: Record<string, string> = {
   'is for its owner alone':
     'account.* account_factor.* account_factor_reset.* account_link.* agenda_change_seen.* api_token.* calendar_feed.* ' +
     'item_copy.* item_note.* job.* mail.* mail_address.* mail_confirmation.* monday_wish.* notice_choice.* notice_told.* ' +
-    'proceedings_draft.* saved_list.* sent_table.* session.* sign_on_link.* submission.*',
+    'proceedings_draft.* reminder.* saved_list.* sent_table.* session.* sign_on_link.* submission.*',
   'is free text, which gives nobody a task or a permission':
     '*.control_owner control_row.owner ethics_year.responsible finding.owner integrity_measure.owner outing.officers ' +
     'planned_risk.owner',

@@ -26,6 +26,7 @@ export const servicesCorrections: Record<string, TableCorrectionMethod> = {
   notice_choice: ['/account/notices'],
   paper_comparison: ['/recorded-later/comparisons/:id/withdrawal'],
   late_entry: {derived: 'It follows from a past date in a form, and must not be taken back.'},
+  reminder: {derived: 'It notes that a reminder went out, and lapses by itself; nobody types it.'},
   signature: ['/signatures/:id/correction', '/signatures/:id/withdrawal', '/decisions/:id/number'],
   register: ['/registers/:id/standing'],
   register_kind: ['/registers/:id/name'],

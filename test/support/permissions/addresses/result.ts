@@ -8,6 +8,26 @@ const listsExceptions: TestAccountName[] = [
   'auditor',
   'auditor-2',
 ]
+const ticksResults: TestAccountName[] = [
+  'governor',
+  'deputy-governor',
+  'front-office',
+  'head-of-office',
+  'agency-clerk',
+  'chief-auditor',
+  'auditor',
+  'auditor-2',
+  'hr-head',
+  'hr-officer',
+  'secretary',
+  'unit-head',
+  'unit-contact',
+  'centre-head',
+  'centre-officer',
+  'district-contact',
+  'control-secretary',
+  'privacy-officer',
+]
 const both = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 const one = '/compliance/results/:id'
 const edition = '/compliance/statements/:id'
@@ -21,6 +41,8 @@ const reads = [...new Set<TestAccountName>([...prepares, ...opensAnnex, 'auditor
  */
 export const ruleResultRouteAccess: Record<string, RouteAccess> = {
   ...both(`${one}/assignment`, 'everybody'),
+  ...both('/compliance/results/selection/assignment', ticksResults),
+  ...both('/compliance/results/selection/reminder', ticksResults),
   ...both(`${one}/explanation`, 'everybody'),
   ...both(`${one}/before-records`, 'everybody'),
   ...both(`${one}/exception`, 'everybody'),

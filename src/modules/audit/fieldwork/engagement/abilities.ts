@@ -7,7 +7,7 @@ import {exportFindingsJob} from '../../follow-up/finding/board/board.ts'
  * The roles that head an audited agency. The head confirms the responses that the agency's contact person prepares for
  * the auditors.
  */
-const auditeeRoles = ['unit-head', 'head-of-office', 'auditee-contact'] as const
+export const auditeeRoles = ['unit-head', 'head-of-office', 'auditee-contact'] as const
 export const agencyHeadRoles = ['unit-head', 'head-of-office'] as const
 
 const matters = ['engagement-report', 'annual-audit-report', 'finding-edition']

@@ -1,17 +1,17 @@
 // Decides who may work on an engagement: its current team members and the chief audit executive.
-import {can, type Tx} from '#core'
+import {can} from '#core'
 import {forbidden} from '#lib'
 import type {Day} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
 import {isTeamMember} from './team.store.ts'
-import {assertAuditorIndependent} from './unimpaired.ts'
+import {type ActingContext, assertAuditorIndependent} from './unimpaired.ts'
 
 /**
  * @throws Refusal forbidden, with the reason: the actor is neither a current, unimpaired team member nor the chief
  * audit executive
  */
-export async function requireTeamMember(tx: Tx, engagement: EngagementTable): Promise<void> {
+export async function requireTeamMember(tx: ActingContext, engagement: EngagementTable): Promise<void> {
   if (can(tx.ability, 'lead', 'Engagement', engagement)) return
   if (!(await isTeamMember(tx.db, engagement.id, tx.actor.officialId, tx.today)))
     throw forbidden('team.problem.notMember')

@@ -1,12 +1,13 @@
 // Finds the conflicts of interest (impairments) that prevent an auditor from verifying that a finding was corrected.
 // They are checked both as of today and as of the start of the audit.
 
-import {type Caller, can, type Deps, hasRole, type Reader, type Tx} from '#core'
-import {forbidden, pluckIds} from '#lib'
+import {type Caller, can, type Deps, hasRole, type Reader} from '#core'
+import {forbidden, type Refusal} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
 import type {Day} from '#thai'
 import {type EngagementStart, listEngagementStartDates} from '../../fieldwork/engagement/engagement.store.ts'
 import {type Impairment, listImpairmentsPerEngagement} from '../../fieldwork/team/impairment.store.ts'
+import type {ActingContext} from '../../fieldwork/team/unimpaired.ts'
 import type {FindingTable} from './tables.ts'
 
 type FindingScope = Pick<FindingTable, 'engagementId' | 'agencyId' | 'unitId'>
@@ -74,26 +75,33 @@ function engagementsToCheck(
  * exempt, because there may be no one else.
  * @throws Refusal forbidden
  */
-export async function assertNotBarredFromFinding(
-  {db, actor, ability, today}: Pick<Tx, 'actor' | 'ability' | 'today'> & {db: Reader},
-  finding: FindingScope,
-): Promise<void> {
-  if (actor.officialId === null || !mayBeBarred({actor, ability}, finding)) return
-  const [bar] = await listDisqualifyingAuditorImpairments(db, finding, actor.officialId, today)
-  if (bar) throw forbidden('tort.problem.barred', {what: bar.what})
+export async function assertNotBarredFromFinding(context: ActingContext, finding: FindingScope): Promise<void> {
+  const [refusal] = (await loadFindingBars(context, [{...finding, id: ''}])).values()
+  if (refusal) throw refusal
+}
+
+/** Loads the refusal for each of the findings that an impairment bars the actor from handling, by the finding's ID. */
+export async function loadFindingBars(
+  {db, actor, ability, today}: ActingContext,
+  findings: readonly (FindingScope & {id: string})[],
+): Promise<Map<string, Refusal>> {
+  const checked = findings.filter((finding) => mayBeBarred({actor, ability}, finding))
+  if (checked.length === 0) return new Map()
+  const bars = await listBarringImpairmentsPerFinding(db, checked, [actor.officialId ?? ''], today)
+  return new Map(
+    checked.flatMap(({id}, at) => {
+      const bar = bars[at]?.[0]
+      return bar ? [[id, forbidden('tort.problem.barred', {what: bar.what})]] : []
+    }),
+  )
 }
 
 /** Lists the findings that the caller may not handle, because `assertNotBarredFromFinding` refuses them. */
-export async function listBarredFindingIds(
+export const listBarredFindingIds = async (
   {db, clock}: Pick<Deps, 'db' | 'clock'>,
   {actor, ability}: Caller,
   findings: readonly (FindingScope & {id: string})[],
-): Promise<Set<string>> {
-  const checked = findings.filter((finding) => mayBeBarred({actor, ability}, finding))
-  if (checked.length === 0) return new Set()
-  const bars = await listBarringImpairmentsPerFinding(db, checked, [actor.officialId ?? ''], clock.today())
-  return new Set(pluckIds(checked.filter((_, at) => bars[at]?.length)))
-}
+): Promise<Set<string>> => new Set((await loadFindingBars({db, actor, ability, today: clock.today()}, findings)).keys())
 
 const mayBeBarred = ({actor, ability}: Pick<Caller, 'actor' | 'ability'>, finding: FindingScope): boolean =>
   actor.officialId !== null && hasRole(actor, 'auditor') && !can(ability, 'issue', 'Finding', finding)

@@ -64,6 +64,7 @@ export const engagementFindingList = defineList<Row, EngagementRow>({
       ],
       readAll: () => rows,
       href: ({id}) => findingPath(id),
+      ticks: {kind: 'Finding'},
       page: () => ({
         above: [
           {label: t('finding.engagements'), href: engagementsPath},

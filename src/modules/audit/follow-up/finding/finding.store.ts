@@ -1,5 +1,6 @@
 import {sql} from 'kysely'
-import {type Ability, entity, lockRow, type Reader, visible, type Writer} from '#core'
+import {type Ability, entity, lockRow, type Reader, readInBatches, visible, type Writer} from '#core'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import type {FindingTable} from '../../tables.ts'
@@ -130,6 +131,21 @@ export const lockEngagementFindings = (
       .orderBy('number')
       .orderBy('id'),
   ).execute()
+
+type FindingRef = Pick<FindingTable, 'id' | 'engagementId'>
+
+const listEngagementIds = (rows: readonly FindingRef[]) => new Set(rows.flatMap(({engagementId}) => engagementId ?? []))
+
+export const listEngagementsOfFindings = (db: Reader, rows: readonly FindingRef[]) =>
+  readInBatches(listEngagementIds(rows), (ids) => db.selectFrom('engagement').selectAll().where('id', 'in', ids))
+
+/** Locks the engagements first, as the forms of one finding do. */
+export async function lockFindingsWithEngagements(db: Writer, rows: readonly FindingRef[]): Promise<void> {
+  const lock = (table: 'engagement' | 'finding', all: Iterable<string>) =>
+    readInBatches(all, (ids) => lockRow(db, db.selectFrom(table).select('id').where('id', 'in', ids)))
+  await lock('engagement', listEngagementIds(rows))
+  await lock('finding', pluckIds(rows))
+}
 
 /** Returns the next finding number of an engagement. The engagement must be locked. */
 export async function nextFindingNumber(db: Writer, engagementId: string): Promise<number> {

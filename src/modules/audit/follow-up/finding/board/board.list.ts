@@ -182,6 +182,7 @@ export const findingList = defineList<ListedFinding>({
       }),
       shown: ['title', 'from', 'letter', 'category', 'agency', 'severity', 'issuedOn', 'dueOn', 'state'],
       href: ({id}) => findingPath(id),
+      ticks: {kind: 'Finding'},
 
       notes: [
         ...(addsUpMoney(query) ? [t('followUp.board.overlapsTorts')] : []),

@@ -31,6 +31,10 @@ import {validateEarlierFindingReference} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
 import {renumberDraftFindings} from './numbering.actions.ts'
 
+export function assertAcceptsDraftFindings(engagement: EngagementTable): void {
+  if (!acceptsDraftFindings(engagement)) throw conflict('finding.problem.notNow')
+}
+
 /**
  * Locks and returns an engagement, checking that the user may draft findings in it.
  * @throws Refusal not-found, forbidden, conflict
@@ -40,7 +44,7 @@ export async function lockEngagementForDrafting(tx: Tx, id: string): Promise<Eng
   tx.require('draft', 'Finding', {unitId: engagement.unitId})
   await requireTeamMember(tx, engagement)
   if (isConsulting(engagement)) throw conflict('finding.problem.consulting')
-  if (!acceptsDraftFindings(engagement)) throw conflict('finding.problem.notNow')
+  assertAcceptsDraftFindings(engagement)
   return engagement
 }
 
@@ -112,7 +116,7 @@ async function lockDraftFinding(tx: Tx, id: string, version: number | null) {
 
 export async function changeFinding(tx: Tx, id: string, input: FindingInput): Promise<void> {
   const {engagement, row, engagementId} = await lockDraftFinding(tx, id, input.version)
-  if (!acceptsDraftFindings(engagement)) throw conflict('finding.problem.notNow')
+  assertAcceptsDraftFindings(engagement)
   await assertValidInput(tx, engagement, input, row, row.commonId)
   const {version: _, papers, ...parts} = input
   const seriousNotedOn = await seriousNotedDate(tx, input, row)

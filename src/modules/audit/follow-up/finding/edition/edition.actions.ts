@@ -43,6 +43,17 @@ import {
   pickFindingWording,
 } from './edition.ts'
 
+/** @throws Refusal conflict: no amendment or withdrawal of the finding can be proposed now */
+export function assertFindingRevisable(
+  finding: FindingTable,
+  engagement: EngagementTable,
+  editions: readonly FindingEditionTable[],
+): void {
+  const why = findAmendmentBlocker(finding, engagement)
+  if (why) throw new Refusal('conflict', why)
+  if (editions.some(isEditionPending)) throw conflict('edition.problem.waiting')
+}
+
 /**
  * Locks an issued finding that the actor may propose to amend or withdraw.
  * @throws Refusal not-found, forbidden, conflict
@@ -53,16 +64,14 @@ async function lockFindingToRevise(tx: Tx, id: string, version: number): Promise
   const engagement = await lockEngagementForTeam(tx, seen.engagementId)
   const finding = await findings.lockForUpdate(tx, id, 'draft', null)
   await assertAuditorIndependent(tx, engagement)
-  const why = findAmendmentBlocker(finding, engagement)
-  if (why) throw new Refusal('conflict', why)
-  if ((await listFindingEditions(tx.db, id)).some(isEditionPending)) throw conflict('edition.problem.waiting')
+  assertFindingRevisable(finding, engagement, await listFindingEditions(tx.db, id))
   assertVersionUnchanged(finding, version)
   return finding
 }
 
 type Proposed = Pick<FindingEditionTable, 'kind' | 'reason' | 'answerDays'>
 
-function addEdition(
+export function addFindingEdition(
   tx: Tx,
   finding: FindingTable,
   proposed: Proposed,
@@ -101,7 +110,7 @@ export async function proposeFindingAmendment(tx: Tx, id: string, input: Finding
     })),
   ]
   if (problems.length > 0) throw invalid(problems)
-  return addEdition(tx, finding, {kind: 'amendment', reason, answerDays}, changes)
+  return addFindingEdition(tx, finding, {kind: 'amendment', reason, answerDays}, changes)
 }
 
 /**
@@ -110,7 +119,7 @@ export async function proposeFindingAmendment(tx: Tx, id: string, input: Finding
  */
 export async function proposeFindingWithdrawal(tx: Tx, id: string, input: {reason: string; version: number}) {
   const finding = await lockFindingToRevise(tx, id, input.version)
-  return addEdition(tx, finding, {kind: 'withdrawal', reason: input.reason, answerDays: null}, {})
+  return addFindingEdition(tx, finding, {kind: 'withdrawal', reason: input.reason, answerDays: null}, {})
 }
 
 type LockedEdition = {engagement: EngagementTable; finding: FindingTable; edition: FindingEditionTable}

@@ -1,4 +1,5 @@
-import {type Ability, type Reader, rowById, visible, withEvents} from '#core'
+import {type Ability, type Reader, readInBatches, rowById, visible, withEvents} from '#core'
+import {pluckIds} from '#lib'
 import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
 import type {FindingEditionTable} from '../tables.ts'
 
@@ -16,6 +17,13 @@ export const findingEditionById = (db: Reader, id: string) => rowById(db, 'findi
 /** Lists all amendments and withdrawals ever proposed for a finding, oldest first. */
 export const listFindingEditions = (db: Reader, findingId: string): Promise<FindingEditionTable[]> =>
   db.selectFrom('findingEdition').selectAll().where('findingId', '=', findingId).orderBy('id').execute()
+
+export async function loadEditionsByFinding(db: Reader, findings: readonly {id: string}[]) {
+  const rows = await readInBatches(pluckIds(findings), (ids) =>
+    db.selectFrom('findingEdition').selectAll().where('findingId', 'in', ids),
+  )
+  return Map.groupBy(rows, ({findingId}) => findingId)
+}
 
 export type IssuedEdition = Awaited<ReturnType<typeof listIssuedFindingEditions>>[number]
 

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, type Reader, visible, withEvents} from '#core'
+import {type Ability, type Reader, readInBatches, visible, withEvents} from '#core'
 import {pluckIds} from '#lib'
 import {filesOfRecords} from '#services/files'
 import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
@@ -39,17 +39,8 @@ export type FollowUpFindingRow = FindingTable & {
   responseDueOn: string | null
 }
 
-/**
- * Loads a finding if the user may perform `action` on it: 'inspect' for the audit unit and the governor, 'answer' for
- * the agency. Otherwise returns undefined.
- */
-export async function findPermittedFinding(
-  db: Reader,
-  ability: Ability,
-  action: 'inspect' | 'answer',
-  id: string,
-): Promise<FollowUpFindingRow | undefined> {
-  const row = await db
+const selectPermittedFindings = (db: Reader, ability: Ability, action: 'inspect' | 'answer') =>
+  db
     .selectFrom('finding')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
@@ -63,10 +54,30 @@ export async function findPermittedFinding(
       'engagement.reportSubmittedOn as reportSubmittedOn',
     ])
     .select(({fn}) => fn.coalesce('finding.answerDueOn', 'engagement.responseDueOn').as('responseDueOn'))
-    .where('finding.id', '=', id)
     .where(visible(ability, action, 'Finding', 'finding'))
-    .executeTakeFirst()
+
+/**
+ * Loads a finding if the user may perform `action` on it: 'inspect' for the audit unit and the governor, 'answer' for
+ * the agency. Otherwise returns undefined.
+ */
+export async function findPermittedFinding(
+  db: Reader,
+  ability: Ability,
+  action: 'inspect' | 'answer',
+  id: string,
+): Promise<FollowUpFindingRow | undefined> {
+  const row = await selectPermittedFindings(db, ability, action).where('finding.id', '=', id).executeTakeFirst()
   return row && withAgencyName(row)
+}
+
+export async function listPermittedFindings(
+  db: Reader,
+  ability: Ability,
+  action: 'inspect' | 'answer',
+  ids: readonly string[],
+): Promise<FollowUpFindingRow[]> {
+  const query = selectPermittedFindings(db, ability, action)
+  return (await readInBatches(ids, (some) => query.where('finding.id', 'in', some))).map(withAgencyName)
 }
 
 /** The condition on `followUp` that leaves out steps which were withdrawn as mistakes. */

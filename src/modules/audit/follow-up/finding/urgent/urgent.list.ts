@@ -38,6 +38,7 @@ export const urgentFindingList = defineList<FindingRow>({
       ],
       readAll: () => listUnreportedSeriousFindings(deps.db, ability, maxUrgentFindings),
       href: ({id}) => findingPath(id),
+      ticks: {kind: 'Finding'},
       page: () => ({
         above: [{label: t('finding.many'), href: findingsPath}],
         lead: t('finding.urgent.lead', {count: deadline.workingDays}),

@@ -1,0 +1,18 @@
+import type {ReminderKind} from '#services/reminders'
+import {agencyFindingPath} from '../auditee/notice.ts'
+import {type FollowUpFindingRow, listPermittedFindings} from './follow-up/follow-up.store.ts'
+import {awaitsCorrectiveAction} from './follow-up/follow-up.ts'
+
+/**
+ * Everybody who answers for the agency is reminded. Reminding only its head would show the auditors that a response
+ * awaits confirmation, which is internal to the agency.
+ */
+export const findingReminder: ReminderKind<FollowUpFindingRow> = {
+  listOwed: async ({db}, {ability}, ids) =>
+    (await listPermittedFindings(db, ability, 'answer', ids)).filter(awaitsCorrectiveAction),
+  describe: async ({id, title, state, responseDueOn, dueOn}) => ({
+    name: title,
+    href: agencyFindingPath(id),
+    dueOn: state === 'issued' ? (responseDueOn ?? dueOn) : dueOn,
+  }),
+}
