@@ -5,6 +5,7 @@ export {isSameValue, omitFromBaseline, readOriginalFormValueHashes} from './form
 export {
   buildConfirmationQuestionsNotice,
   type LabelledDerivedValue,
+  listDistantDateQuestions,
 } from './forms/confirmation-questions.ts'
 export {
   correctionForm,
@@ -21,6 +22,7 @@ export {
   type Fields,
   type Input,
   parseFields,
+  parseFormInput,
   type VersionedInput,
   type WidgetOverrides,
 } from './forms/field-set.ts'

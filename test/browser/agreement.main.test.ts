@@ -3,7 +3,7 @@ import type {Page} from 'playwright-core'
 import {seedProvince} from '#example/province.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
-import {mainHeading} from './user-actions.ts'
+import {mainHeading, pasteText} from './user-actions.ts'
 
 const house = setUpBrowserApp({seed: seedProvince})
 
@@ -73,7 +73,9 @@ test.serial(
       .getByRole('link', {name: new RegExp(disbursement)})
       .click()
     await head.locator('a[href*="/reports/6/results#"]').click()
-    await head.getByLabel('ผล ข้อ 1').fill('82')
+    await head.getByLabel('ผล ข้อ 1').focus()
+    await pasteText(head, '82\tตามแผน\n')
+    t.is(await head.locator('[name^="note-"]').first().inputValue(), 'ตามแผน')
     await head.getByText('แนบหลักฐาน', {exact: true}).click()
     await fillAndSubmit(head, {}, 'รายงานการเบิกจ่าย.pdf')
     await head.getByRole('link', {name: new RegExp(disbursement)}).click()

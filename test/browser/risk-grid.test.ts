@@ -6,6 +6,7 @@ import {copyUniverseFromLastYear} from '#modules/audit/planning/universe/auditab
 import {insertManyAuditables} from '../support/modules/audit/auditables.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
+import {pasteText} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 const grid = '/audit/risk/grid?year=2571'
@@ -119,4 +120,16 @@ test.serial('a half-filled row is restored after the page was left, until the ro
   await page.keyboard.type('21')
   await saved(page, 1)
   t.notRegex(await page.evaluate<string>('Object.keys(sessionStorage).join()'), /scores/)
+})
+
+test.serial('scores pasted from a spreadsheet are saved, and a value that does not fit is reported', async (t) => {
+  const {as, deps} = house()
+  await insertManyAuditables(deps, await unit(), 2, () => ({fiscalYear: 2574}))
+  const page = await as('auditor')
+  await page.goto('/audit/risk/grid?year=2574')
+  await page.locator('.scoring-score:focus').waitFor()
+  await pasteText(page, '1\t2\t3\t2\t1\n3\t3\t2\t1\t1\t9\n')
+  await saved(page, 2)
+  t.deepEqual([await typedIn(page, 0), await typedIn(page, 1)], ['12321', '33211'])
+  t.true(await page.locator('#not-pasted').isVisible())
 })

@@ -76,3 +76,11 @@ export async function pictureSize(picture: Locator): Promise<{width: number; hei
     return {width: image.naturalWidth, height: image.naturalHeight}
   })
 }
+
+/** Pastes text into the focused field, as far as the page's scripts handle it. */
+export const pasteText = (page: Page, text: string) =>
+  page.evaluate(`{
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', ${JSON.stringify(text)})
+    document.activeElement.dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true, cancelable: true}))
+  }`)

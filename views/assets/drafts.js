@@ -94,6 +94,7 @@ function restore(form) {
     for (const key of Object.keys(values)) if (key.startsWith(`difference:${name}=`)) delete values[key]
     if (name in values) input.value = basis
   }
+  form.dispatchEvent(new CustomEvent('restoring', {bubbles: true, detail: Object.keys(values)}))
   const differing = fieldsOf(form, isWhole).filter(
     (field) => nameOf(field) in values && values[nameOf(field)] !== field[propertyOf(field)],
   )

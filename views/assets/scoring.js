@@ -1,8 +1,7 @@
 // The grid of risk scores. Typing a digit fills a cell and moves to the next, and a complete row is saved when it loses
-// focus.
+// focus. `grid.js` moves the focus and pastes.
 const grid = document.querySelector('form[data-scoring]')
 const cells = [...document.querySelectorAll('.scoring-score')]
-const across = cells.filter((cell) => cell.closest('tbody') === cells[0].closest('tbody')).length
 let saving = Promise.resolve()
 let waiting = 0
 let leaving = false
@@ -36,11 +35,7 @@ function restoreDraft(row) {
 const changed = (row) =>
   row.dataset.state === 'refused' ? storeDraft(row) : tell(row, 'unsaved', grid.dataset.unsaved)
 
-function moveTo(at) {
-  const next = at >= cells.length ? grid.querySelector('[type="submit"]') : cells[at]
-  next?.focus()
-  next?.closest('tbody')?.scrollIntoView({block: 'nearest'})
-}
+const move = (cell, by) => cell.dispatchEvent(new CustomEvent('grid-move', {bubbles: true, detail: by}))
 
 function score(cell, digit) {
   const row = cell.closest('tbody')
@@ -51,26 +46,17 @@ function score(cell, digit) {
   cell.value = String(digit)
   cell.removeAttribute('aria-invalid')
   changed(row)
-  moveTo(cells.indexOf(cell) + 1)
+  move(cell, 1)
 }
 
 function keyed(event) {
-  const {target: cell, key, code, shiftKey} = event
-  const at = cells.indexOf(cell)
-  if (at < 0 || event.ctrlKey || event.metaKey || event.altKey) return
-  const moves = {
-    ArrowLeft: at - 1,
-    ArrowRight: at + 1,
-    ArrowUp: at - across,
-    ArrowDown: at + across,
-    Enter: at - (at % across) + (shiftKey ? -across : across),
-    ...(cell.value === '' && {Backspace: at - 1}),
-  }
+  const {target: cell, key, code} = event
+  if (!cells.includes(cell) || event.ctrlKey || event.metaKey || event.altKey) return
   // The physical key also counts, because the Thai layout has letters on the digit keys.
   const digit = key.length === 1 && (/^(\d)$/.exec(searchKey(key)) ?? /^Digit(\d)$/.exec(code))?.[1]
-  if (key in moves) moveTo(moves[key])
+  if (key === 'Backspace' && cell.value === '') move(cell, -1)
   else if (key === ' ' && cell.dataset.suggested) score(cell, Number(cell.dataset.suggested))
-  else if (key === ' ') moveTo(at + 1)
+  else if (key === ' ') move(cell, 1)
   else if (digit) score(cell, Number(digit))
   else return
   event.preventDefault()

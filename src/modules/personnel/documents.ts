@@ -30,9 +30,8 @@ export const documents: DocumentDeclarations = {
     paper: {'leave-decided': async () => ({label: 'leave.signed.act', subject: 'OfficialLeave'})},
     paperForm: {
       label: 'leave.paperForm',
-      href: '/personnel/leave/officials',
+      href: '/personnel/leave/grid',
       permission: ['record', 'OfficialLeave'],
-      choosesRecord: true,
     },
   },
   'commission-letter': {

@@ -8,11 +8,12 @@
 const createOwnRecord = ['POST /duties/ethics/questions/new', 'POST /personnel/leave/totals/:half/statement']
 
 /**
- * Import forms. They store the uploaded spreadsheet, and match its rows only against records of the uploader's own
- * agency.
+ * Import forms, which store the uploaded spreadsheet, and the grid of leave forms. They match their rows only against
+ * records of the user's own agency.
  */
 const importIntoOwnAgency = [
   'POST /personnel/imports',
+  'POST /personnel/leave/grid',
   'POST /personnel/leave/totals/:half/import',
   'POST /personnel/liaison/comparisons/new',
   'POST /personnel/officials/contracts/import',

@@ -322,7 +322,7 @@ export const reasonsForLeavingOut: Record<string, RegExp> = {
     /agreements/renewal /appraisal/waiting/signed /audit/findings/from-results /audit/plans/(carry-over|draft)
     /audit/quality/external-assessments/received-report /audit/risk/(basis|carry|conclusion|correction|grid)
     /audit/sampling/(bound|size) /audit/universe/duties /damrongtham/outside/columns /damrongtham/reports/sending
-    /duties/measures/result /duties/privacy/(requests/objection|requests/own|restore) /personnel/leave/count
+    /duties/measures/result /duties/privacy/(requests/objection|requests/own|restore) /personnel/leave/(count|grid)
     /personnel/leave/totals/:half/statement /personnel/positions/from-officials
     /(audit/findings|compliance/results|resolutions/tasks)/selection/(assignment|reminder)
     /personnel/salary-rounds/:id/letters/parts`),

@@ -4,6 +4,7 @@
 import type {Deps, Reader} from '#core'
 import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import {type DocumentSigner, loadDocumentSigning} from '#services/documents'
+import {isSamePerson} from '#services/signatures'
 import {bangkokDay, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {getUnitHeadApproverPosition, loadLeaveApproverTitle} from './approver.ts'
@@ -62,7 +63,7 @@ export async function loadLeaveSigning(deps: FormDeps, person: OfficialLeaveProf
     unitId: unit.id,
     matter: 'leave',
     day: decidedOn,
-    isBarred: ({officialId}) => officialId === person.id,
+    isBarred: (signer) => isSamePerson(signer, {officialId: person.id, name: person.name}),
   })
   signers.sort((one, other) => Number(one.capacity === 'delegated') - Number(other.capacity === 'delegated'))
   return {unitId: unit.id, signers}

@@ -1,6 +1,6 @@
 // The live preview in the leave form: the number of days requested and the results of the rules.
 
-import type {Deps, Translate} from '#core'
+import {type Deps, type Translate, translator} from '#core'
 import {fiscalYearOf, formatDay, type Lang} from '#thai'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {determineLeaveApprover, loadLeaveApproverTitle} from './approver.ts'
@@ -13,7 +13,7 @@ import {
 } from './balance.ts'
 import {countLeaveDays, type Leave, type LeaveSpan, splitLeaveAtInterruptions, withLeaveInterruptions} from './days.ts'
 import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
-import {loadLeaveLaw} from './law.ts'
+import {type LeaveLaw, loadLeaveLaw} from './law.ts'
 import {getFiscalYearDateRange, isVacationWaitingPeriodExemption} from './leave.ts'
 import {countLeaveDaysOnlyInAgencyTotal, type OfficialLeaveProfile} from './person.ts'
 import {validateLeaveRequest} from './validation.ts'
@@ -37,16 +37,16 @@ export const formatLeavePeriods = (leave: Leave, lang: Lang, t: Translate): stri
     .map((part) => formatLeaveSpan(part, lang, t))
     .join(', ') || formatLeaveSpan(leave, lang, t)
 
-/** Builds the preview of a leave request: the remaining balance, the approver and any warnings. */
-export async function buildLeavePreview(
+/** Works out what a leave request leads to: its errors and warnings, the remaining balance and the approver. */
+export async function assessLeaveRequest(
   deps: Deps,
   person: OfficialLeaveProfile,
   request: LeaveRequest,
+  law: LeaveLaw,
   lang: Lang,
-  t: Translate,
 ) {
   const {db} = deps
-  const law = await loadLeaveLaw(deps, db)
+  const t = translator(lang)
   const directory = await unitDirectory(db)
   const approver = await determineLeaveApprover(person, request, {db, directory, law})
   const title = await loadLeaveApproverTitle(deps, db, {approver, unitId: person.unitId}, directory)
@@ -65,7 +65,7 @@ export async function buildLeavePreview(
     const more = countLeaveDaysOnlyInAgencyTotal(person, year, law.calendar)
     return [t('leave.count.paidLeft', {days}), ...(more > 0 ? [t('leave.notice.withoutForms', {days: more})] : [])]
   })
-  const problems = validateLeaveRequest(person, request, law).map(({message}) => t(message.key, message.values))
+  const problems = validateLeaveRequest(person, request, law)
   const against = law
     .results(buildLeaveRequestFacts(person, request, law), lang)
     .filter(({outcome}) => outcome !== 'met')
@@ -75,12 +75,26 @@ export async function buildLeavePreview(
     : [...listUnpaidLeaveWarnings(person, request, law), ...listLeaveApprovalWarnings(person, request, law)]
   const warnings = [
     ...effects.map(({key, values}) => t(key, values)),
-    ...problems,
     ...against.map(({sentence, certainty}) => [sentence, certainty ?? []].flat().join(' · ')),
   ]
-  const approves = t('leave.count.approver', {title: title ?? t('leave.approver.department')})
+  return {problems, warnings, isRefused, balances, approver, approverTitle: title ?? t('leave.approver.department')}
+}
+
+/** Builds the preview of a leave request: the remaining balance, the approver and any warnings. */
+export async function buildLeavePreview(deps: Deps, person: OfficialLeaveProfile, request: LeaveRequest, lang: Lang) {
+  const t = translator(lang)
+  const law = await loadLeaveLaw(deps, deps.db)
+  const {problems, warnings, isRefused, balances, approverTitle} = await assessLeaveRequest(
+    deps,
+    person,
+    request,
+    law,
+    lang,
+  )
+  const against = [...problems.map(({message}) => t(message.key, message.values)), ...warnings]
+  const approves = t('leave.count.approver', {title: approverTitle})
   return {
-    tone: warnings.length > 0 ? 'attention' : 'info',
-    items: [...warnings, ...(isRefused ? [] : [...balances, approves])].map((text) => ({text, href: null})),
+    tone: against.length > 0 ? 'attention' : 'info',
+    items: [...against, ...(isRefused ? [] : [...balances, approves])].map((text) => ({text, href: null})),
   }
 }

@@ -1,7 +1,8 @@
 // Describes how a leave request affects the official's pay, their other leave and their agency's totals.
 import type {Message} from '#lib'
-import {fiscalYearOf} from '#thai'
+import {fiscalYearOf, type Lang} from '#thai'
 import {
+  buildLeaveRequestFacts,
   calculateLeaveBalance,
   findFirstUnpaidDate,
   isSickOrPersonalLeave,
@@ -43,6 +44,18 @@ export const listLeaveTotalContradictions = (person: OfficialLeaveProfile, year:
     })),
   )
 
+/** Returns the profile as it will be once the request is approved and stored under `id`. */
+export function withApprovedLeave(
+  person: OfficialLeaveProfile,
+  request: LeaveRequest,
+  law: LeaveLaw,
+  id: string,
+): OfficialLeaveProfile {
+  const added = {...request, id, state: 'approved', unpaidFrom: findFirstUnpaidDate(person, request, law)} as LeaveTable
+  const all = [...person.leaves, added].sort((one, other) => firstHalfDayIndex(one) - firstHalfDayIndex(other))
+  return {...person, leaves: all.map((leave) => withLeaveInterruptions(leave, all))}
+}
+
 /**
  * Lists warnings about what approving a request would cause: a split vacation, an overdrawn balance or a contradiction
  * with the agency's totals. `person` must not include the request yet.
@@ -52,12 +65,12 @@ export function listLeaveApprovalWarnings(
   request: LeaveRequest,
   law: LeaveLaw,
 ): Message[] {
-  const added = {...request, state: 'approved', unpaidFrom: findFirstUnpaidDate(person, request, law)} as LeaveTable
-  const all = [...person.leaves, added].sort((one, other) => firstHalfDayIndex(one) - firstHalfDayIndex(other))
-  const after = {...person, leaves: all.map((leave) => withLeaveInterruptions(leave, all))}
+  const after = withApprovedLeave(person, request, law, '')
+  const all = after.leaves
+  const added = all.filter(({id}) => id === '')
   const vacations = all.filter(({kind}) => kind === 'vacation')
   const splits = vacations
-    .filter((leave) => withLeaveInterruptions(leave, leave === added ? all : [added]).gaps.length > 0)
+    .filter((leave) => withLeaveInterruptions(leave, leave.id === '' ? all : added).gaps.length > 0)
     .map(({fromDay, toDay}) => ({key: 'leave.count.splits', values: {from: fromDay, to: toDay}}))
   const overdrawn = [...new Set(vacations.map(({fromDay}) => fiscalYearOf(fromDay)))].flatMap((year) => {
     const {used, days} = calculateLeaveBalance(after, 'vacation', year, law)
@@ -69,4 +82,20 @@ export function listLeaveApprovalWarnings(
     return listLeaveTotalContradictions(after, year, law).filter((each) => !known.includes(JSON.stringify(each)))
   })
   return [...splits, ...overdrawn, ...contradictions]
+}
+
+/** Lists what the user must confirm before leave is saved. Only approved leave can be saved with a breach. */
+export function listLeaveQuestions(
+  person: OfficialLeaveProfile,
+  request: LeaveRequest,
+  law: LeaveLaw,
+  {lang, isApproved}: {lang: Lang; isApproved: boolean},
+): Message[] {
+  const breaches = isApproved
+    ? law.results(buildLeaveRequestFacts(person, request, law), lang).filter(({refuses}) => refuses)
+    : []
+  return [
+    ...breaches.map(({sentence}) => ({key: 'leave.count.breach', values: {sentence}})),
+    ...listLeaveApprovalWarnings(person, request, law),
+  ]
 }

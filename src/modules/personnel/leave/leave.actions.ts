@@ -23,6 +23,7 @@ import {
   type leaveSignatureFields,
   toLeaveColumns,
   toLeavePayColumns,
+  validateDecisionDate,
 } from './leave.fields.ts'
 import {findVisibleLeave, leaves, removeLeave} from './leave.store.ts'
 import {loadOfficialLeaveProfiles, lockOfficialForLeave} from './person.store.ts'
@@ -86,7 +87,8 @@ async function buildValidatedRequest(
 const countHalfDays = async (tx: Tx, leave: Leave) => countLeaveDays(leave, await holidayCalendar(tx.db)) * 2
 
 function assertNotSignedInFuture(tx: Tx, decidedOn: Day | null): void {
-  if (decidedOn && decidedOn > tx.today) throw invalidField('decidedOn', 'paperRecord.problem.notYet')
+  const problems = validateDecisionDate(decidedOn, tx.today)
+  if (problems.length > 0) throw invalid(problems)
 }
 
 /**

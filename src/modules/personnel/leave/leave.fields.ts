@@ -68,6 +68,14 @@ export const leaveSignatureFields = {
   signedAs: field.select(leaveSignerCapacities, 'leave.signedAs', {help: true, optional: true}),
 }
 
+/** The fields of leave that was approved on paper. A clerk need not copy the reason. */
+export const paperLeaveFields = {
+  ...leaveFields,
+  reason: field.textarea(500, {rows: 2, help: true, optional: true}),
+  ...leavePayFields,
+  ...leaveSignatureFields,
+}
+
 export const leaveDecisionFields = {
   outcome: field.radios(['approve', 'refuse'], 'leave.outcome'),
   remark: field.textarea(500, {rows: 2, optional: true, neededWhen: 'leave.needed.remark'}),
@@ -83,6 +91,7 @@ export const leaveCancellationFields = {
 }
 
 export type LeaveInput = Input<typeof leaveFields>
+export type PaperLeaveInput = Input<typeof paperLeaveFields>
 type CountInput = Input<typeof leaveDayCalculatorFields>
 
 export const toLeaveSpan = ({kind, from, to, startsAtNoon, endsAtNoon}: CountInput): Leave => ({
@@ -128,6 +137,9 @@ export function validateLeaveDates({from, to, startsAtNoon, endsAtNoon}: Partial
   if (daysBetween(from, last) > maxLeaveDays) return [buildFieldError('to', 'leave.problem.tooLong')]
   return last === from && startsAtNoon && endsAtNoon ? [buildFieldError('endsAtNoon', 'leave.problem.noTime')] : []
 }
+
+export const validateDecisionDate = (decidedOn: Day | null | undefined, today: Day): Problem[] =>
+  decidedOn && decidedOn > today ? [buildFieldError('decidedOn', 'paperRecord.problem.notYet')] : []
 
 export const validateLeaveForm = (input: Partial<LeaveInput>): Problem[] => [
   ...validateLeaveDates(input),

@@ -21,7 +21,7 @@ import {countLeaveCalendarDays} from './days.ts'
 import {leaveStatusBadge} from './leave.page.ts'
 import {getFiscalYearDateRange, leaveKinds, leavePath, leaveRecordsPath, leaveStates, leavesPath} from './leave.ts'
 import {type LeaveFilter, listLeaveWithPeople, loadLeaveDayCounter} from './list.store.ts'
-import {canSeeOthersLeave, leaveTabs} from './overview.page.ts'
+import {buildLeaveGridLink, canSeeOthersLeave, leaveTabs} from './overview.page.ts'
 import {buildLeaveExportEvent, leaveAgencyOptions} from './people.page.ts'
 
 /** `days` is counted only for the rows that are shown, unless it orders or groups the list. */
@@ -151,6 +151,7 @@ export const leaveList = defineList<Row>({
       notes: [t('leave.list.note')],
       page: () => ({
         above: [{label: t('leave.many'), href: leavesPath}],
+        add: buildLeaveGridLink(ability, t),
         tabs: leaveTabs('records', today, t),
         empty: {why: t('leave.list.none')},
       }),

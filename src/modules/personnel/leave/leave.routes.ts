@@ -2,7 +2,6 @@ import {can, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound, Refusal} from '#lib'
 import {showDocument} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
-import {type SigningPolicy, signerWidget} from '#services/signatures'
 import {fullName, type Lang} from '#thai'
 import {
   buildFormWidgets,
@@ -21,13 +20,13 @@ import {
   translatorFor,
   withQuery,
 } from '#web'
-import {buildFieldError} from '#web/fields'
+import {buildFieldError, thaiDate} from '#web/fields'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {loadLeaveSigningAuthority} from './approver-signature.ts'
-import {buildLeaveRequestFacts} from './balance.ts'
+import {offerDecisionApprovers, offerPaperLeaveApprovers} from './approver.field.ts'
 import {buildLeavePreview, formatLeaveSpan} from './count.page.ts'
 import {countLeaveCalendarDays, countLeaveDaysIfKnown, withLeaveInterruptions} from './days.ts'
-import {listLeaveApprovalWarnings} from './effects.ts'
+import {listLeaveQuestions} from './effects.ts'
+import {leaveGridRoutes} from './grid/grid.routes.ts'
 import {loadLeaveLaw} from './law.ts'
 import {cancelLeave, correctLeave, decideLeave, recordLeave, requestLeave, withdrawLeaveEntry} from './leave.actions.ts'
 import {
@@ -39,15 +38,16 @@ import {
   leaveKindFields,
   leavePayFields,
   leaveSignatureFields,
+  paperLeaveFields,
   toLeaveColumns,
   toLeaveFormValues,
   toLeaveRuleColumns,
+  validateDecisionDate,
   validateLeaveDates,
   validateLeaveForm,
   validateOwnLeaveForm,
 } from './leave.fields.ts'
 import {
-  findLeaveFormSignerName,
   hasPrintableLeaveForm,
   leaveCrumbs,
   leaveDocument,
@@ -61,7 +61,7 @@ import type {LeaveRow} from './leave.store.ts'
 import {leaveDayCalculatorPath, leavePath, leavesPath, officialLeavePath} from './leave.ts'
 import {leaveOverviewRoutes} from './overview.routes.ts'
 import {loadOfficialLeaveProfiles} from './person.store.ts'
-import {findLastServiceBreak, omitLeaveFromProfile} from './person.ts'
+import {findLastServiceBreak, findUnitAtLeaveDecision, omitLeaveFromProfile} from './person.ts'
 import {leaveTotalsRoutes} from './totals.routes.ts'
 import {
   canCancelOwnLeave,
@@ -89,7 +89,7 @@ function parseCountQuery(ctx: Ctx) {
 
 /**
  * The route that counts leave days, open to all users. The parameter `official` adds that official's balance, and
- * `except` excludes a leave that is being corrected.
+ * `except` excludes a leave that is being corrected. With `decidedOn`, the approver is that of the unit on that date.
  */
 function countRoutes(router: Routes, deps: Deps): void {
   router.get(leaveDayCalculatorPath, async (ctx) => {
@@ -97,13 +97,17 @@ function countRoutes(router: Routes, deps: Deps): void {
     const t = translatorFor(ctx)
     const query = parseQueryParams(ctx)
     const {input, problems} = parseCountQuery(ctx)
-    const request = input && {...toLeaveRuleColumns(input), askedOn: deps.clock.today()}
+    const decidedOn = thaiDate().safeParse(query.decidedOn).data ?? null
+    const request = input && {...toLeaveRuleColumns(input), askedOn: decidedOn ?? deps.clock.today()}
     const calendar = await holidayCalendar(deps.db)
     const inARow = request && countLeaveCalendarDays(request)
     const [found] =
       request && query.official ? (await loadOfficialLeaveProfiles(deps.db, [query.official])).values() : []
     const isSeen = found && can(caller.ability, 'read', 'OfficialLeave', found)
-    const person = isSeen && omitLeaveFromProfile(found, query.except)
+    const person = isSeen && {
+      ...omitLeaveFromProfile(found, query.except),
+      unitId: findUnitAtLeaveDecision(found, decidedOn),
+    }
     const split = request && withLeaveInterruptions(request, person ? person.leaves : [])
     const counted = split && countLeaveDaysIfKnown(split, calendar)
     const days =
@@ -113,7 +117,7 @@ function countRoutes(router: Routes, deps: Deps): void {
       title: request && days,
       text: request ? null : t('leave.count.waits'),
       items: null,
-      ...(request && person && (await buildLeavePreview(deps, person, request, lang, t))),
+      ...(request && person && (await buildLeavePreview(deps, person, request, lang))),
     }
     const form = formModel(
       {fields: buildFormWidgets(leaveDayCalculatorFields, 'leave', t).visible, submission: null},
@@ -138,18 +142,8 @@ async function withCount({db}: Deps, {page}: FormViewContext, official: string, 
   const rest = {list: shown.form.list.filter(({name}) => !(name in leaveFields))}
   const hasReturned =
     findLastServiceBreak((await loadOfficialLeaveProfiles(db, [official])).get(official)!) !== undefined
-  return {...shown, rest, hasReturned, count: withQuery(leaveDayCalculatorPath, {official, except})}
-}
-
-async function offerApprovers(
-  deps: Deps,
-  leave: Pick<LeaveRow, 'officialId' | 'unitId' | 'approver'>,
-  {state}: Ctx,
-  findExpectedName?: SigningPolicy['findExpectedName'],
-) {
-  const typing = {...deps, actor: state.caller.actor}
-  const power = await loadLeaveSigningAuthority(typing, {...leave, signedAs: null})
-  return {decidedByName: await signerWidget(typing, {...power, findExpectedName}, state.body.decidedOn)}
+  const isSigned = 'decidedOn' in shown.form.fields
+  return {...shown, rest, hasReturned, isSigned, count: withQuery(leaveDayCalculatorPath, {official, except})}
 }
 
 type ConfirmationOptions = {lang: Lang; isApproved: boolean; except?: string}
@@ -162,20 +156,14 @@ async function listWarningsToConfirm(
 ) {
   const person = omitLeaveFromProfile((await loadOfficialLeaveProfiles(deps.db, [officialId])).get(officialId)!, except)
   const request = {...toLeaveColumns(input), askedOn: deps.clock.today()}
-  const law = await loadLeaveLaw(deps, deps.db)
-  const breaches = isApproved
-    ? law.results(buildLeaveRequestFacts(person, request, law), lang).filter(({refuses}) => refuses)
-    : []
-  return [
-    ...breaches.map(({sentence}) => ({key: 'leave.count.breach', values: {sentence}})),
-    ...listLeaveApprovalWarnings(person, request, law),
-  ]
+  return listLeaveQuestions(person, request, await loadLeaveLaw(deps, deps.db), {lang, isApproved})
 }
 
 export function leaveRoutes(router: Routes, deps: Deps): void {
   leaveOverviewRoutes(router, deps)
   countRoutes(router, deps)
   leaveTotalsRoutes(router, deps)
+  leaveGridRoutes(router, deps)
   newLeaveRoutes(router, deps)
   oneLeaveRoutes(router, deps)
 }
@@ -202,18 +190,13 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
       if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
       return person
     },
-    fields: {
-      ...leaveFields,
-      reason: field.textarea(500, {rows: 2, help: true, optional: true}),
-      ...leavePayFields,
-      ...leaveSignatureFields,
-    },
-    widgets: ({id, unitId}, _, ctx) => offerApprovers(deps, {officialId: id, unitId, approver: 'head'}, ctx),
+    fields: paperLeaveFields,
+    widgets: (person, _, ctx) => offerPaperLeaveApprovers(deps, ctx, person),
     lead: ({name}) => ({name}),
     page: (person, t) => ({above: officialLeaveCrumbs(person, t), back: officialLeavePath(person.id)}),
     view,
     model: ({id}, shown) => withCount(deps, shown, id),
-    check: validateLeaveForm,
+    check: (input) => [...validateLeaveForm(input), ...validateDecisionDate(input.decidedOn, deps.clock.today())],
     questions: ({id}, input, {state: {lang}}) => listWarningsToConfirm(deps, id, input, {lang, isApproved: true}),
     run: (tx, {id}, input, {ctx}) => recordLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
@@ -284,8 +267,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
       ...(decides && {decidedOn: null, decidedByName: null}),
       ...((decides || cancelFrom !== null) && {signedAs: null}),
     }),
-    widgets: async (row, _, ctx) =>
-      row.decides ? {} : offerApprovers(deps, row, ctx, () => findLeaveFormSignerName(deps, row)),
+    widgets: async (row, _, ctx) => (row.decides ? {} : offerDecisionApprovers(deps, ctx, row)),
     version,
     page: ({decides}, t) => (decides ? {} : {title: t('leave.signed.title')}),
     lead: (row, _, ctx) => about(row, ctx),

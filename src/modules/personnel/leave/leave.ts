@@ -5,6 +5,7 @@ export const leavesPath = '/personnel/leave'
 export const leavePath = (id: string): string => `${leavesPath}/${id}`
 export const leaveDayCalculatorPath = `${leavesPath}/count`
 export const leaveRecordsPath = `${leavesPath}/records`
+export const leaveGridPath = `${leavesPath}/grid`
 export const leaveYearPath = `${leavesPath}/officials`
 /** The path of the page that lists one official's leave. */
 export const officialLeavePath = (officialId: string): string => `${leaveYearPath}/${officialId}`

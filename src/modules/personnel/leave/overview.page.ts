@@ -14,6 +14,7 @@ import {type LeaveRow, listApprovedLeaveOnDate, listOfficialLeave} from './leave
 import {
   findFiscalHalfYear,
   getFiscalYearDateRange,
+  leaveGridPath,
   leavePath,
   leaveRecordsPath,
   leavesPath,
@@ -30,6 +31,9 @@ import {calculatePersonHalfYearLeave, countLeaveDaysOnlyInAgencyTotal, type Offi
 
 export const canSeeOthersLeave = (ability: Ability) =>
   canSome(ability, 'record', 'OfficialLeave') || canSome(ability, 'decide', 'OfficialLeave')
+
+export const buildLeaveGridLink = (ability: Ability, t: Translate) =>
+  canSome(ability, 'record', 'OfficialLeave') ? {label: t('leaveGrid.title'), href: leaveGridPath} : null
 
 /**
  * Builds the tabs of the leave pages. The totals tab keeps linking to the previous half-year for two months after it
@@ -113,6 +117,7 @@ export async function leaveOverviewPage(deps: Deps, reader: PageViewerContextWit
   }
   return {
     ...pageHead(t('leave.many')),
+    grid: buildLeaveGridLink(ability, t),
     ask: self && !self.hasLeft ? `${leavesPath}/new` : null,
     own: self
       ? {...(await buildYearSummary(deps, self, fiscalYearOf(today), law, reader)), href: officialLeavePath(self.id)}

@@ -54,6 +54,17 @@ export const searchLeavePeople = (db: Reader, {q, alsoIds, unitIds, period, offs
     .offset(offset)
     .execute()
 
+/** Lists the first officials whose leave the user may record, and whose name, position or its number contains `text`. */
+export const searchRecordableOfficials = (db: Reader, ability: Ability, text: string, limit: number) =>
+  db
+    .selectFrom('official')
+    .select(['official.id', 'title', 'firstName', 'surname', 'positionNumber'])
+    .where(visible(ability, 'record', 'OfficialLeave', 'official'))
+    .where(matchesCurrentOfficialText(buildNormalisedSearchText(text)))
+    .orderBy('sortKey')
+    .limit(limit)
+    .execute()
+
 /** Lists the officials who have had another name. Does not check permissions. */
 export const listRenamedOfficials = (db: Reader) =>
   db.selectFrom('official').select(['id', 'enteredOn']).where('formerNames', 'is not', null).execute()

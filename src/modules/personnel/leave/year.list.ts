@@ -10,7 +10,7 @@ import {personnelCoverage} from '../list-columns.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {loadLeaveLaw} from './law.ts'
 import {getFiscalYearDateRange, leavesPath, leaveYearPath, officialLeavePath} from './leave.ts'
-import {buildLeaveYearLinks, canSeeOthersLeave, leaveTabs} from './overview.page.ts'
+import {buildLeaveGridLink, buildLeaveYearLinks, canSeeOthersLeave, leaveTabs} from './overview.page.ts'
 import {
   buildLeaveExportEvent,
   buildLeavePeopleColumns,
@@ -196,6 +196,7 @@ export const leaveYearList = defineList<Row>({
       page: () => ({
         above: [{label: t('leave.many'), href: leavesPath}],
         lead: t('leave.year.lead'),
+        add: buildLeaveGridLink(ability, t),
         tabs: leaveTabs('year', today, t),
         years: buildLeaveYearLinks(year, leaveYearPath, {q, unit}),
         empty: {why: t('leave.nobody')},

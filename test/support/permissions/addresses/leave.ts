@@ -20,6 +20,7 @@ export function buildLeaveRouteAccess(officials: TestAccountName[]): Record<stri
     'GET /personnel/leave': reads,
     'GET /personnel/leave/count': 'everybody',
     ...form('/personnel/leave/new', officials),
+    ...form('/personnel/leave/grid', records),
     'GET /personnel/leave/records': seesOthers,
     'GET /personnel/leave/records/export.xlsx': records,
     'GET /personnel/leave/officials': seesOthers,
