@@ -2,7 +2,7 @@
 import type {Ability, Deps, Reader} from '#core'
 import type {AgendaAnnex} from './annex.ts'
 
-export {type AgendaAnnex, formatAnnex, parseAnnex, serializeAnnex, serializeAnnexRow} from './annex.ts'
+export {type AgendaAnnex, formatAnnex, parseAnnex, serializeAnnex, summarizeAnnexRow} from './annex.ts'
 
 /** A record proposed for a committee's agenda. The committee sees only these fields. */
 export type AgendaProposal = {

@@ -1,6 +1,6 @@
 // Keeps the table of an offer equal to its record. An agenda item's copy follows only until the members may have seen it.
 import {type Ability, can, type Reader, type Translate, type Tx} from '#core'
-import {type AgendaProposalKind, parseAnnex, serializeAnnex, serializeAnnexRow} from '#services/agenda-offers'
+import {type AgendaProposalKind, parseAnnex, serializeAnnex, summarizeAnnexRow} from '#services/agenda-offers'
 import {callout} from '#web'
 import {recordAgendaChange} from '../agenda/agenda-item.actions.ts'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
@@ -47,11 +47,10 @@ export async function buildAnnexChangeNotice(db: Reader, ability: Ability, item:
   if (item.sourceId === null || item.state !== 'waiting' || !can(ability, 'edit', agendaItemSubject, item)) return null
   const current = (await findOfferOfItem(db, item))?.annex
   if (!current || current === item.annex) return null
-  const readRows = (annex?: string | null) => new Set(parseAnnex(annex).rows.map(serializeAnnexRow))
+  const readRows = (annex?: string | null) => new Set(parseAnnex(annex).rows.map(summarizeAnnexRow))
   const shown = readRows(item.annex)
   const proposed = readRows(current)
-  const describe = (key: string, rows: Set<string>) =>
-    [...rows].map((row) => ({text: t(key, {text: row.split('\t').filter(Boolean).join(' · ')}), href: null}))
+  const describe = (key: string, rows: Set<string>) => [...rows].map((row) => ({text: t(key, {text: row}), href: null}))
   const rows = [
     ...describe('proposedText.added', proposed.difference(shown)),
     ...describe('proposedText.removed', shown.difference(proposed)),

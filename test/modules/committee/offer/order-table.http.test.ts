@@ -113,6 +113,8 @@ test('30 promotions go from the draft through the meeting to the signed order in
   await fill(/\w{26}\/paper$/, {outcome: 'approve', signedOn: '15/1/2570', manner: 'next'}, sampleScanUpload.field)
   t.like(await deps.db.selectFrom('personnelOrder').selectAll().executeTakeFirst(), {state: 'in-force', number: '1'})
   t.regex(await printed(), citation)
+  const {names: submitted} = await deps.db.selectFrom('decision').select('names').executeTakeFirstOrThrow()
+  t.notRegex(submitted ?? '', /ไม่อยู่ในบัญชี/, 'the submission changes no approved row')
   t.deepEqual(count, {forms: 5, pages: 13})
 })
 
@@ -155,6 +157,17 @@ test('the table of a secret order is left out of the agenda that everybody recei
   await send()
   t.notRegex((await members[0]!.client.get(`${meeting}/print`)).text, /ก้าวหน้า/)
   t.regex((await members[0]!.client.get(item)).text, /ก้าวหน้า/)
+})
+
+test('a member whom the table of a cancelling order names is recused from its item', async (t) => {
+  const {deps, members, order, offer, post, add, meeting, send} = await setUpDraft(t, [])
+  await add('ปิติ', 'ยินดี')
+  await deps.db.updateTable('personnelOrder').set({state: 'in-force', issued: 1}).execute()
+  const heading = {kind: 'cancel', subject: 'ยกเลิก', effectiveOn: '1/2/2570', correctsOrderId: idOf(order)}
+  await post('/meetings/offers', {...offer, ids: idOf(await post('/personnel/orders', heading))})
+  await send()
+  t.regex((await members[0]!.client.get(`${meeting}/print`)).text, /นายปิติ ยินดี<\/td>.*ยกเลิกคำสั่งเดิม/s)
+  t.notRegex((await members[3]!.client.get(`${meeting}/print`)).text, /ยกเลิกคำสั่งเดิม/)
 })
 
 test('a table that was sent stays until the secretary replaces it, and the members are then told', async (t) => {

@@ -7,6 +7,7 @@ import type {AgendaProposalKind} from '#services/agenda-offers'
 import {formatDay, fullName} from '#thai'
 import {countOrderPeople} from '../order.store.ts'
 import {unissuedOrderStates} from '../order.ts'
+import {findCancelledOrder} from '../paper/paper.load.ts'
 import type {OrderTable} from '../tables.ts'
 import {loadOrderTable} from './draft.table.ts'
 
@@ -59,8 +60,10 @@ function ordersToOffer(db: Reader, ability: Ability, which: {ids: string[]} | {m
   return 'ids' in which ? query.where('id', 'in', ['', ...which.ids]).execute() : query.limit(which.most).execute()
 }
 
-/** The people in an order, each once, in the order of its lines. */
-async function peopleInOrder(db: Reader, orderId: string): Promise<{officialId: string; name: string}[]> {
+/** The people in an order, each once, in the order of its lines. A cancellation concerns those whom its table names. */
+async function peopleInOrder(db: Reader, id: string): Promise<{officialId: string; name: string}[]> {
+  const order = await rowById(db, 'personnelOrder', id)
+  const orderId = (order && (await findCancelledOrder(db, order)))?.id ?? id
   const rows = await db
     .selectFrom('personnelOrderLine')
     .innerJoin('official', 'official.id', 'personnelOrderLine.officialId')

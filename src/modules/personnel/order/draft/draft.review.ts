@@ -3,13 +3,13 @@
 import {hash} from 'node:crypto'
 import type {Reader} from '#core'
 import {type Message, readJson} from '#lib'
-import {serializeAnnexRow} from '#services/agenda-offers'
+import {summarizeAnnexRow} from '#services/agenda-offers'
 import {unissuedOrderStates} from '../order.ts'
 import type {CommitteeReview, OrderTable} from '../tables.ts'
 import type {OrderHearing} from './draft.resolutions.ts'
 import {loadOrderTable} from './draft.table.ts'
 
-const hashRow = (cells: readonly string[]): string => hash('sha256', serializeAnnexRow(cells), 'base64url').slice(0, 12)
+const hashRow = (cells: readonly string[]): string => hash('sha256', summarizeAnnexRow(cells), 'base64url').slice(0, 12)
 
 /** `own` are the order's hearings, oldest first. By citing a doubtful resolution, HR states that it approves the order. */
 export function serializeCommitteeReview(own: readonly OrderHearing[], cited: OrderHearing | undefined) {
@@ -37,7 +37,7 @@ export async function listCommitteeWarnings(db: Reader, order: OrderTable): Prom
     const [name = ''] = cells
     // A resolution of an earlier release covers names only.
     const isCovered = approved.has(hashRow(cells)) || approved.has(hashRow([name]))
-    return isCovered ? [] : {key: 'order.committee.uncovered', values: {place: table?.places[at] ?? 0, name}}
+    return isCovered ? [] : {key: 'order.committee.uncovered', values: {place: table?.places[at] ?? '', name}}
   })
   return [...objections.map(({outcome, ...values}) => ({key: objectionKeys[outcome] ?? '', values})), ...uncovered]
 }

@@ -1,37 +1,27 @@
 import type {Reader} from '#core'
 import type {AgendaAnnex} from '#services/agenda-offers'
-import {loadOfficialNames} from '../../official/official-records.store.ts'
-import type {PostingColumns} from '../../tables.ts'
-import {listOrderLines} from '../order.store.ts'
+import {readSubmittedOrderLineTerms} from '../line-terms.ts'
+import {buildAnnex, readCancelledPeople, readPeople} from '../paper/paper.load.ts'
+import {markHiredEmployees, type PrintedOrderPerson} from '../paper/paper.people.ts'
 import type {OrderTable} from '../tables.ts'
-import {loadPrintedValuesBeforeOrder} from '../values-before.store.ts'
 
+/** Leaves out the terms that the submission adds. They would change an approved row, and may hold an amount. */
+const omitSubmittedTerms = (person: PrintedOrderPerson): PrintedOrderPerson => ({
+  ...person,
+  terms: readSubmittedOrderLineTerms({...person.line, eve: null}),
+})
+
+/**
+ * Loads an order's annex as a committee sees it, without pay. `places` has the numbers of its entries. An order from a
+ * salary round has none, because being named in it tells whose pay was raised.
+ */
 export async function loadOrderTable(
   db: Reader,
   order: OrderTable,
-): Promise<(AgendaAnnex & {places: number[]}) | null> {
+): Promise<(AgendaAnnex & {places: string[]}) | null> {
   if (order.salaryRoundId !== null) return null
-  const lines = await listOrderLines(db, order.id)
-  const names = await loadOfficialNames(
-    db,
-    lines.map(({officialId}) => officialId),
-  )
-  const {postings} = await loadPrintedValuesBeforeOrder(db, lines, order)
-  const rows = lines.map((line) => {
-    const old = (postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
-    return [
-      names.get(line.officialId),
-      old.positionTitle,
-      old.positionNumber,
-      old.positionLevel,
-      line.toPositionTitle,
-      line.toPositionNumber,
-      line.toPositionLevel,
-    ].map((cell) => cell ?? '')
-  })
-  return {
-    head: ['ชื่อ–นามสกุล', 'ตำแหน่งเดิม', 'เลขที่เดิม', 'ระดับเดิม', 'ตำแหน่งใหม่', 'เลขที่ใหม่', 'ระดับใหม่'],
-    rows,
-    places: lines.map(({place}) => place),
-  }
+  const people = markHiredEmployees((await readPeople(db, order, {})).people).map(omitSubmittedTerms)
+  const table = buildAnnex(people, (await readCancelledPeople(db, order))?.people, false)
+  const [head = [], ...rows] = [table.head, ...table.rows].map((cells) => cells.map(({text}) => text))
+  return {head: head.slice(1), rows: rows.map((cells) => cells.slice(1)), places: rows.map(([place = '']) => place)}
 }

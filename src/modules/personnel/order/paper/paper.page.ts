@@ -13,20 +13,15 @@ import {
   listDocumentEditions,
   loadBodyWithCustomWording,
   markRestrictedPassage,
-  type NamedEntity,
   redactModelPassages,
   toBlockViews,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
-import type {Day} from '#thai'
 import {listFilesMergedInto} from '../../duplicate/duplicate.store.ts'
-import {loadOfficialNamesOnDate} from '../../official/moment/moment.names.ts'
 import {loadOfficialNames} from '../../official/official-records.store.ts'
 import {tryDecryptNationalId} from '../../official/official-row.ts'
 import {documentBodyToParagraphs} from '../../paragraphs.ts'
-import type {PostingColumns} from '../../tables.ts'
-import {loadUnitLetterheads} from '../../unit/unit-directory.ts'
 import {listCommitteeWarnings} from '../draft/draft.review.ts'
 import {listOrdersSharingApproval} from '../folder.store.ts'
 import {
@@ -36,22 +31,15 @@ import {
 } from '../increase/increase.paper.ts'
 import {parseSalaryIncreaseTerms} from '../increase/increase.ts'
 import {formatOrderLineWarning, listOrderLineWarnings} from '../line/line.warnings.ts'
-import {buildCurrentOrderLineTerms, readSubmittedOrderLineTerms} from '../line-terms.ts'
 import {listOrderLines, officialsByIds, orderById, orders} from '../order.store.ts'
 import {isDisciplinaryOrderKind, orderKinds, orderPath} from '../order.ts'
 import {listOrderOfficialIds, listOrderPayAmounts} from '../pay-amounts.ts'
-import {findReinstatementIds} from '../reinstatement.ts'
 import {findExpectedOrderSigner} from '../signer.actions.ts'
 import type {OrderTable} from '../tables.ts'
-import {loadPrintedValuesBeforeOrder} from '../values-before.store.ts'
-import {annexColumnsMark, buildOrderAnnexTable, type OrderAnnexTable} from './paper.annex.ts'
+import {annexColumnsMark} from './paper.annex.ts'
 import {buildLegacyOrderText} from './paper.legacy.ts'
-import {
-  buildCancelledAnnexRow,
-  buildPrintedAnnexRow,
-  markHiredEmployees,
-  type PrintedOrderPerson,
-} from './paper.people.ts'
+import {buildAnnex, cancelledPeopleMark, type RenderOptions, readCancelledPeople, readPeople} from './paper.load.ts'
+import {buildCancelledAnnexRow, buildPrintedAnnexRow, markHiredEmployees} from './paper.people.ts'
 import {buildOrderHeadAndSignature, splitSignerPost} from './paper.text.ts'
 import {buildPrintedOrderBody} from './paper.wording.ts'
 
@@ -220,75 +208,6 @@ export async function loadSubmittedOrderText(db: Reader, order: OrderTable) {
   if (order.salaryRoundId && !reworded && !order.preamble) return {paragraphs: [], names}
   const paragraphs = documentBodyToParagraphs(reworded ?? document)
   return {paragraphs: redactModelPassages(paragraphs, (passage) => passage !== salaryTotalsRedactionKey), names}
-}
-
-/**
- * Options for rendering an order. `deps` is needed for a draft, whose terms are not frozen yet, and `on` selects the
- * names valid on that date. `omitsCancelled` is set for a cancellation that was submitted without its people.
- */
-type RenderOptions = {deps?: Deps; on?: Day | undefined; omitsCancelled?: boolean}
-
-async function readPeople(db: Reader, order: OrderTable, {deps, on}: RenderOptions) {
-  const lines = await listOrderLines(db, order.id)
-  const ids = lines.map(({officialId}) => officialId)
-  const names = on === undefined ? await loadOfficialNames(db, ids) : await loadOfficialNamesOnDate(db, ids, on)
-  const files = await officialsByIds(db, ids)
-  const {postings, salaries} = await loadPrintedValuesBeforeOrder(db, lines, order)
-  const unitIds = new Set([
-    ...lines.flatMap(({toUnitId}) => toUnitId ?? []),
-    ...[...postings.values()].map(({unitId}) => String(unitId)),
-  ])
-  const units = await loadUnitLetterheads(db, [...unitIds], on)
-  const isDraft = order.state === 'draft' || order.state === 'discarded'
-  const terms = deps && isDraft ? await buildCurrentOrderLineTerms(deps, db, order, lines) : null
-  const reinstated = await findReinstatementIds(db, [order])
-  const people = lines.map((line): PrintedOrderPerson => {
-    const posting = (postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
-    return {
-      line,
-      name: names.get(line.officialId) ?? '',
-      personnelType: files.get(line.officialId)?.personnelType ?? '',
-      posting,
-      salary: salaries.get(line.officialId)?.salary,
-      oldUnit: units.get(posting.unitId ?? '') ?? '',
-      newUnit: units.get(line.toUnitId ?? '') ?? '',
-      terms: terms?.get(line.id) ?? readSubmittedOrderLineTerms(line),
-      isReinstated: reinstated.has(line.id),
-    }
-  })
-  const named = (kind: string, names: Map<string, string>): NamedEntity[] =>
-    [...names].map(([id, name]) => ({kind, id, name}))
-  return {people, named: [...named('Official', names), ...named('Unit', units)]}
-}
-
-/**
- * The key in a request's `names` that marks a cancelling order as submitted with the people of the cancelled order.
- * Requests of earlier releases lack the key, and their orders are printed without those people.
- */
-export const cancelledPeopleMark = 'namesCancelled'
-
-/** Reads the people of the order that this one cancels. An open cancellation must not name those of a secret order. */
-export async function readCancelledPeople(db: Reader, order: OrderTable, options: RenderOptions = {}) {
-  const original = order.kind === 'cancel' ? await orderById(db, order.correctsOrderId ?? '') : undefined
-  return original && original.secret <= order.secret ? readPeople(db, original, options) : null
-}
-
-const buildAnnex = (people: PrintedOrderPerson[], cancelled: PrintedOrderPerson[] | undefined, withPay: boolean) =>
-  cancelled
-    ? buildOrderAnnexTable(cancelled, {withPay: false, isCancelled: true})
-    : buildOrderAnnexTable(people, {withPay})
-
-/**
- * Loads the table of an order's annex, whatever the number of its people, without checking permissions. With `withPay`,
- * its amounts are restricted passages. Pass `deps` for a draft, to include the limits of an authority that it grants.
- */
-export async function loadOrderAnnexTable(
-  db: Reader,
-  order: OrderTable,
-  {withPay, ...options}: {withPay: boolean; deps?: Deps},
-): Promise<OrderAnnexTable> {
-  const {people} = await readPeople(db, order, options)
-  return buildAnnex(markHiredEmployees(people), (await readCancelledPeople(db, order, options))?.people, withPay)
 }
 
 async function readContent(db: Reader, order: OrderTable, options: RenderOptions = {}) {

@@ -45,16 +45,14 @@ import {correctOrderSigner} from '../signer-correction.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {loadValuesBeforeOrder} from '../values-before.store.ts'
 import {annexColumnsMark} from './paper.annex.ts'
+import {cancelledPeopleMark, loadOrderAnnexTable, readCancelledPeople} from './paper.load.ts'
 import {buildOrderMemoBody} from './paper.memo.ts'
 import {
   buildOrderSigningCopies,
-  cancelledPeopleMark,
   findSubmittedOrderRequest,
   isOrderChangedBySigner,
-  loadOrderAnnexTable,
   loadSubmittedOrderText,
   orderDocumentTemplate,
-  readCancelledPeople,
   requireOrderAuthor,
 } from './paper.page.ts'
 import {getThaiMoveVerb, hiringSubject, payWord, salaryWord} from './paper.people.ts'
