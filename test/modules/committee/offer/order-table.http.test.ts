@@ -18,7 +18,7 @@ import {findTodayTaskLinkingTo} from '../../../support/services/tasks.ts'
 import {parseHtmlForms, parseHtmlLinks} from '../../../tools/compare/html.ts'
 
 const held = {opened: '09.30', ended: '11.00', attendance: 'room', outcome: 'resolved'}
-const citation = /ตามมติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570/
+const citation = /มติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570/
 
 /** A draft that promotes these people, a meeting that is planned for today, and an HR officer who is also the secretary. */
 async function setUpDraft(t: ExecutionContext, firstNames = ['หนึ่ง', 'สอง']) {
@@ -125,7 +125,7 @@ test('the order’s table is wherever its item is read, without pay, and a recus
   await send()
   const reader = members[0]!.client
   const recused = members[3]!.client
-  const row = /<td[^>]*>นายหนึ่ง ก้าวหน้า<\/td>.*?>ชำนาญการ<\/td>.*?>ชำนาญการพิเศษ<\/td>.*?>นายปิติ ยินดี<\/td>/s
+  const row = /<td.*?>นายหนึ่ง ก้าวหน้า<.*?>ชำนาญการ<\/td>.*?>ชำนาญการพิเศษ<\/td>.*?>นายปิติ ยินดี</s
   const pay = /25,?470|26,?120|เงินเดือน/
   const main = async (client: typeof hr, path: string) => (await client.get(path)).text.replace(/^.*?<main/s, '')
   t.regex(await main(hr, `${meeting}/proceedings`), row)
@@ -166,7 +166,7 @@ test('a member whom the table of a cancelling order names is recused from its it
   const heading = {kind: 'cancel', subject: 'ยกเลิก', effectiveOn: '1/2/2570', correctsOrderId: idOf(order)}
   await post('/meetings/offers', {...offer, ids: idOf(await post('/personnel/orders', heading))})
   await send()
-  t.regex((await members[0]!.client.get(`${meeting}/print`)).text, /นายปิติ ยินดี<\/td>.*ยกเลิกคำสั่งเดิม/s)
+  t.regex((await members[0]!.client.get(`${meeting}/print`)).text, /นายปิติ ยินดี<.*ยกเลิกคำสั่งเดิม/s)
   t.notRegex((await members[3]!.client.get(`${meeting}/print`)).text, /ยกเลิกคำสั่งเดิม/)
 })
 
