@@ -139,7 +139,7 @@ test('putting a draft order on an agenda recuses the members named in it, and th
   const unknown = {resolutionId: committeeId, version: String(version)}
   t.is((await hr.post(read?.cite ?? '', unknown)).status, 422)
   const print = await hr.get(`${order}/print`)
-  t.regex(print.text, /ตามมติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570 เมื่อวันที่ 15 มกราคม พ\.ศ\. 2570 จึงให้/)
+  t.regex(print.text, /(ตาม|และ)มติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570 เมื่อวันที่ 15 มกราคม พ\.ศ\. 2570 จึงให้/)
 
   const decided = await deps.db
     .selectFrom('agendaItem')
@@ -153,7 +153,7 @@ test('putting a draft order on an agenda recuses the members named in it, and th
   t.regex(refused.text, /มีคำสั่งที่อ้างถึงมตินี้/)
   await deps.db.updateTable('personnelOrder').set({state: 'draft'}).execute()
   t.is((await withdraw()).status, 303)
-  t.notRegex((await hr.get(`${order}/print`)).text, /ตามมติ/)
+  t.notRegex((await hr.get(`${order}/print`)).text, /ในการประชุมครั้งที่/)
 })
 
 test('HR can propose an office’s performance agreement to a committee, but never an individual’s', async (t) => {

@@ -42,7 +42,7 @@ test('a resolution that needs an order is a task for HR, whose form cites the re
   t.is(await task(), `${fromFile}&resolutionId=${resolutionId}`)
   t.regex((await hr.get(fromFile)).text, new RegExp(`value="${resolutionId}"[^>]* checked`))
   const order = await postAcceptedForm(t, hr, '/personnel/orders', {...typed, resolutionId})
-  t.regex((await hr.get(`${order}/print`)).text, /ตามมติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570/)
+  t.regex((await hr.get(`${order}/print`)).text, /และมติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570/)
   t.is(await task(), undefined)
   await postAcceptedForm(t, hr, `${order}/discard`, {reason: 'ร่างผิด', version: '1'})
   t.truthy(await task(), 'a cancelled draft brings the task back')
@@ -79,7 +79,7 @@ test('a draft order follows a correction of the name of the committee whose reso
   const {id} = await deps.db.selectFrom('committee').select('id').executeTakeFirstOrThrow()
   const {action, form} = (await secretary.getJson(`/committees/${id}/change`)).json()
   await postAcceptedForm(t, secretary, action, {...prefilledValues(form), name: 'คณะกรรมการบุคคล', reason: 'พิมพ์ผิด'})
-  t.regex((await hr.get(`${order}/print`)).text, /ตามมติคณะกรรมการบุคคล ในการประชุม/)
+  t.regex((await hr.get(`${order}/print`)).text, /และมติคณะกรรมการบุคคล ในการประชุม/)
 })
 
 test('a submitted order is outdated when its cited resolution changes, and follows it when HR updates the order', async (t) => {
@@ -93,8 +93,8 @@ test('a submitted order is outdated when its cited resolution changes, and follo
   const {action, form} = (await secretary.getJson(`/committees/${id}/change`)).json()
   await postAcceptedForm(t, secretary, action, {...prefilledValues(form), name: 'คณะกรรมการบุคคล', reason: 'พิมพ์ผิด'})
   t.regex((await differences()).items.join(), /มติคณะกรรมการบุคคล/)
-  t.notRegex((await hr.get(`${order}/print`)).text, /ตามมติคณะกรรมการบุคคล/)
+  t.notRegex((await hr.get(`${order}/print`)).text, /และมติคณะกรรมการบุคคล/)
   await postAcceptedForm(t, hr, `${order}/update`, {version: '2'})
   t.is(await differences(), null)
-  t.regex((await hr.get(`${order}/print`)).text, /ตามมติคณะกรรมการบุคคล ในการประชุม/)
+  t.regex((await hr.get(`${order}/print`)).text, /และมติคณะกรรมการบุคคล ในการประชุม/)
 })
