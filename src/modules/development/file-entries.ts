@@ -51,6 +51,7 @@ export async function openFileEntries(
     },
     readAll: () => listFileEntries(db, ability, wanted, {limit: Number.MAX_SAFE_INTEGER}),
     href: ({officialId}: FileEntry) => officialPath(officialId),
+    ticks: {kind: 'Official', idOf: ({officialId}: FileEntry) => officialId},
     search: {hint: 'development.searchName', isOwn: true},
   }
 }

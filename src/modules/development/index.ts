@@ -25,6 +25,7 @@ export const development: Module = {
   name: 'development',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   lists: async () => (await import('./lists.ts')).lists,
+  bulkActions: async () => (await import('./bulk-actions.ts')).bulkActions,
   records: {
     ...developmentYears.record,
     ...courses.record,

@@ -1,5 +1,7 @@
+import {serveBulkAction} from '#services/bulk-actions'
 import {serveList} from '#services/lists'
 import type {PageRouteRegistrar} from '#web'
+import {bulkActions} from './bulk-actions.ts'
 import {courseList} from './course/course.list.ts'
 import {courseRoutes} from './course/course.routes.ts'
 import {awardedDecorationList} from './decoration/awarded.list.ts'
@@ -12,6 +14,7 @@ import {developmentYearRoutes} from './year/year.routes.ts'
 
 export const routes: PageRouteRegistrar = (router, deps) => {
   for (const list of [trainingList, courseList, awardedDecorationList]) serveList(router, deps, list)
+  for (const action of bulkActions) serveBulkAction(router, deps, action)
   decorationRoutes(router, deps)
   developmentYearRoutes(router, deps)
   courseRoutes(router, deps)

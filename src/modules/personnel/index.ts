@@ -129,6 +129,7 @@ export {
   loadOfficialPositionsOnDate,
   type OfficialPositionSummary,
 } from './official/moment/moment.store.ts'
+export {onOfficials, type SelectedOfficial} from './official/official.bulk.ts'
 export {formatPositionLevel, formatPositionName, officialPath, personnelTypes} from './official/official.ts'
 export {findOfficialByNationalId} from './official/official-batch.store.ts'
 export {correctsOnlyNameOrContact} from './official/official-correction.ts'

@@ -78,6 +78,8 @@ export const routesValidatingAgencyInForm = new Set([
   'POST /agreements',
   'POST /agreements/renewal',
   'POST /duties/development/courses/:id/participants',
+  'POST /duties/development/courses/selection',
   'POST /personnel/officials',
+  'POST /personnel/officials/selection',
   'POST /personnel/positions',
 ])

@@ -1080,6 +1080,8 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /personnel/officials/:id/record': 'everybody',
   'GET /personnel/officials/:id/probation-evaluation': registers,
   'POST /personnel/officials/:id/probation-evaluation': registers,
+  'GET /personnel/officials/selection': registers,
+  'POST /personnel/officials/selection': registers,
   'GET /personnel/officials/:id/correction': registers,
   'POST /personnel/officials/:id/correction': registers,
   'GET /personnel/officials/duplicates': ['hr-head'],

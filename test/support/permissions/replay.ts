@@ -149,6 +149,8 @@ export function createReplayInterceptor(app: App, deps: Deps): Interceptor {
     if (!counterpart || provenAcrossAgencies.has(`${address} ${counterpart.name}`)) return sendOwn()
     const tried = await attempt(counterpart, send)
     const answer = await sendOwn()
+    // Anybody may preview a bulk action, for the records that they can see. Only its confirmation proves the guard.
+    if (address.endsWith('/selection') && answer.status === 200 && tried.written.length === 0) return answer
     const isRefused =
       tried.isRefused || (routesValidatingAgencyInForm.has(address) && [409, 422].includes(tried.status))
     if (tried.written.length > 0 || (isAccepted(answer) && !isRefused))

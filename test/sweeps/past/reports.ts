@@ -317,7 +317,7 @@ const anyOf = (routes: string) => new RegExp(`^(${routes.trim().split(/\s+/).joi
 /** Why the other addresses are left out. The first pattern that matches counts. */
 export const reasonsForLeavingOut: Record<string, RegExp> = {
   'A form that begins a record, filters a list or starts an export, or a file that explains an import.':
-    /\/(new|new\/\w+|edit|filters|export|import|imports|from-paper)$|\/(example|template|refused)\.(xlsx|csv)$/,
+    /\/(new|new\/\w+|selection|edit|filters|export|import|imports|from-paper)$|\/(example|template|refused)\.(xlsx|csv)$/,
   'Another form or calculator.': anyOf(`
     /agreements/renewal /appraisal/waiting/signed /audit/findings/from-results /audit/plans/(carry-over|draft)
     /audit/quality/external-assessments/received-report /audit/risk/(basis|carry|conclusion|correction|grid)

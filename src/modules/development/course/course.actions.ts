@@ -1,4 +1,14 @@
-import {type Action, can, canSome, hasChangedFields, type Tx, translator} from '#core'
+import {
+  type Ability,
+  type Action,
+  can,
+  canSome,
+  hasChangedFields,
+  type Reader,
+  type Tx,
+  translator,
+  updateManyRows,
+} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, pluckIds} from '#lib'
 import {
   findOfficialsByName,
@@ -57,7 +67,7 @@ export const validateCourse = (input: Partial<CourseInput>, today: Day, stored?:
   ...(input.provider === 'other' && input.organiser === null ? [buildFieldError('organiser', 'form.required')] : []),
 ]
 
-async function buildCourseColumns(tx: Tx, unitId: string, input: CourseInput) {
+export async function buildCourseColumns(tx: {db: Reader}, unitId: string, input: CourseInput) {
   const fiscalYear = fiscalYearOf(input.startsOn)
   if (await isDevelopmentYearClosed(tx.db, unitId, fiscalYear))
     throw invalidField('startsOn', 'development.problem.closed')
@@ -156,8 +166,9 @@ export async function recordCourseResults(
   const problems = validateCourseResults(input, people)
   if (problems.length > 0) throw invalid(problems)
   const results = new Map<string, ParticipantResult>()
+  const judgeable = new Set(pluckIds(people))
   for (const {key, result, certificate} of input.rows)
-    if (result && people.some((it) => it.id === key)) results.set(key, {result, certificate})
+    if (result && judgeable.has(key)) results.set(key, {result, certificate})
   await courses.change(tx, course, {state: 'held', cost: input.cost}, 'judged')
   await syncParticipants(tx, course, await listCourseParticipants(tx.db, id), results, input.reason)
 }
@@ -165,7 +176,11 @@ export async function recordCourseResults(
 /**
  * Loads the officials' units, positions and levels on the course's start date, or today if the course has not started.
  */
-async function loadPositionsAtStart(tx: Tx, {startsOn}: Course, ids: string[]) {
+export async function loadPositionsAtStart(
+  tx: {db: Reader; today: Day},
+  {startsOn}: Pick<Course, 'startsOn'>,
+  ids: string[],
+) {
   const posts = await loadOfficialPositionsOnDate(tx.db, ids, startsOn < tx.today ? startsOn : tx.today)
   return new Map(
     posts.map((it) => [it.officialId, {unitId: it.agencyId, post: it.post, positionLevel: it.positionLevel}]),
@@ -186,19 +201,18 @@ async function syncParticipants(
   const ids = all.map(({officialId}) => officialId)
   const posts = await loadPositionsAtStart(tx, course, ids)
   const filed = []
+  const updates = []
   for (const was of all) {
     const changes = {...posts.get(was.officialId), ...results.get(was.id)}
     const is = {...was, ...changes}
-    if (hasChangedFields(was, changes))
-      await courseParticipants.change(
-        tx,
-        was,
-        changes,
-        results.has(was.id) ? 'judged' : 'changed',
-        why ? {reason: why} : {},
-      )
+    if (hasChangedFields(was, changes)) {
+      updates.push({row: was, next: {...is, version: was.version + 1}})
+      const payload = {...courseParticipants.changed(was, changes), ...(why && {reason: why})}
+      courseParticipants.tell(tx, is, results.has(was.id) ? 'judged' : 'changed', payload)
+    }
     filed.push({...is, passed: is.result === 'passed'})
   }
+  await updateManyRows(tx.db, 'courseParticipant', updates)
   const organiser = course.organiser ?? thai(`course.provider.${course.provider}`)
   await syncTrainingEntries(tx, {...course, organiser}, filed, why ?? thai('course.filed.result'))
 }
@@ -228,6 +242,23 @@ export async function reopenCourse(tx: Tx, id: string, reason: string, version: 
  */
 const parseNameLine = (line: string) => ({line, name: line.replace(/^[\d๐-๙]+[.)\s]\s*/, '')})
 
+type Nominee = {id: string; unitId: string; status: string}
+
+/** Returns a function that gives the reason why one of these officials cannot be nominated for a course on `day`. */
+export async function createNomineeCheck(
+  {db, ability}: {db: Reader; ability: Ability},
+  unitId: string,
+  day: Day,
+  officials: readonly Nominee[],
+) {
+  const hasLeavers = officials.some(({status}) => status === leftServiceStatus)
+  const formerStaff = hasLeavers ? await loadStaffIdsOnDate(db, unitId, day) : null
+  return (official: Nominee) => {
+    if (!can(ability, 'name', participantSubject, official)) return 'refusal.forbidden'
+    return official.status !== leftServiceStatus || formerStaff?.has(official.id) ? null : 'course.problem.notServing'
+  }
+}
+
 /**
  * Resolves a list of names, one per line, to officials in the user's units. An official who has left is found only if
  * in service on `day`.
@@ -239,12 +270,10 @@ export async function resolveNomineeIds(tx: Tx, {unitId}: {unitId: string}, list
   const names = rows.map(({name}) => name)
   const called = await findOfficialsByName(tx.db, unitId, names)
   const people = await loadOfficialSummaries(tx.db, [...new Set([...called.values()].flat().map(({id}) => id))])
-  const hasLeavers = [...people.values()].some(({status}) => status === leftServiceStatus)
-  const formerStaff = hasLeavers ? await loadStaffIdsOnDate(tx.db, unitId, day) : null
+  const findRefusal = await createNomineeCheck(tx, unitId, day, [...people.values()])
   const mayName = (id: string) => {
     const official = people.get(id)
-    const hasServed = official?.status !== leftServiceStatus || formerStaff?.has(id)
-    return official && hasServed && can(tx.ability, 'name', participantSubject, official)
+    return official && findRefusal(official) === null
   }
   const found = rows.map(({line, name}) => ({
     line,
@@ -272,13 +301,13 @@ export async function nominateParticipants(
   if (!canSome(tx.ability, 'name', participantSubject)) throw forbidden()
   await assertDevelopmentYearOpen(tx.db, course)
   const existing = await listCourseParticipants(tx.db, id)
-  const named = existing.map(({officialId}) => officialId)
+  const named = new Set(existing.map(({officialId}) => officialId))
   const all = new Set([...planned, ...(await resolveNomineeIds(tx, course, names, course.startsOn))])
   if (all.size === 0) {
     const offered = await listCourseCandidates(tx.db, tx.ability, course)
     throw invalidField('names', offered.length > 0 ? 'course.problem.nobody' : 'form.required')
   }
-  const added = [...all].filter((each) => !named.includes(each))
+  const added = [...all].filter((each) => !named.has(each))
   for (const official of (await loadOfficialSummaries(tx.db, added)).values())
     tx.require('name', participantSubject, official)
   const rows = [...(await loadPositionsAtStart(tx, course, added))].map(([officialId, post]) => ({officialId, ...post}))

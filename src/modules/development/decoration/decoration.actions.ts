@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import {type Caller, can, canSome, type Tx} from '#core'
-import {forbidden, invalid, type Problem} from '#lib'
+import {forbidden, invalid} from '#lib'
 import {
   decorationNames,
   lockProvince,
@@ -133,8 +133,8 @@ export async function applyDecorationBulkAction(
   if ((view === 'proposed' || view === 'sent') && whyDropped) await setProposalState(tx, rows, {whyDropped}, 'dropped')
   else if ((view === 'sent' || view === 'announced') && reason) await revertProposals(tx, rows, reason)
   else if (['reach', 'not', 'proposed'].includes(view) && decoration && ground)
-    await propose(tx, year, rows, listed, {decoration, ground})
-  else if (view === 'reach') await propose(tx, year, rows, listed, null)
+    await saveNominations(tx, year, planNominations(rows, listed, {decoration, ground}))
+  else if (view === 'reach') await saveNominations(tx, year, planNominations(rows, listed, null))
   else if (view === 'proposed' && letter && sentOn) await setProposalState(tx, rows, {letter, sentOn}, 'sent')
   else if (view === 'sent' && gazette && grantedOn) await announce(tx, rows, {gazette, grantedOn})
   else if (view === 'dropped') for (const row of rows) await decorationProposals.remove(tx, row.proposal!)
@@ -143,7 +143,7 @@ export async function applyDecorationBulkAction(
 }
 
 /** Locks the user's provinces, so that concurrent changes to a list run one after the other. */
-async function lockProvinces({db, actor}: Tx): Promise<void> {
+export async function lockProvinces({db, actor}: Tx): Promise<void> {
   const units = actor.grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId) || [])
   const provinces = await Promise.all(units.map((id) => provinceOfUnit(db, id)))
   for (const id of new Set(provinces.sort())) await lockProvince(db, id)
@@ -151,34 +151,42 @@ async function lockProvinces({db, actor}: Tx): Promise<void> {
 
 type Choice = {decoration: string; ground: string}
 
+export const getDecorationCategory = (decoration: string): DecorationCategory =>
+  decoration === serviceMedal ? 'medal' : 'order'
+
 /**
- * Nominates each selected official for a royal decoration. If HR chose a decoration class, that class is used, and
+ * Plans the nomination of each row, or gives its `problem`. If HR chose a decoration class, that class is used, and
  * replaces the class of any existing nomination. Otherwise the class comes from the eligibility table.
+ * @param listed all rows of these officials in the year's list
  */
-async function propose(
-  tx: Tx,
-  year: number,
-  rows: DecorationListRow[],
-  wholeList: DecorationListRow[],
+export function planNominations(
+  rows: readonly DecorationListRow[],
+  listed: readonly DecorationListRow[],
   choice: Choice | null,
 ) {
-  const occupied = new Set(wholeList.flatMap(({id, proposal}) => (proposal ? id : [])))
-  const problems: Problem[] = []
-  const added = []
-  for (const {career, proposal, ...row} of rows) {
+  const occupied = new Set(listed.flatMap(({id, proposal}) => (proposal ? id : [])))
+  return rows.map(({career, proposal, ...row}) => {
     const decoration = choice?.decoration ?? row.decoration ?? ''
-    const family: DecorationCategory = decoration === serviceMedal ? 'medal' : 'order'
+    const family = getDecorationCategory(decoration)
     const rowId = `${career.id}-${family}`
-    const {name, unitId, id: officialId} = career
-    const columns = {...choice, decoration, family}
-    if (hasDecorationOrHigher(career, decoration)) problems.push(buildFieldError('', 'decoration.problem.held', {name}))
-    else if (occupied.has(rowId) && proposal?.family !== family)
-      problems.push(buildFieldError('', 'decoration.problem.twice', {name}))
-    else if (proposal) await decorationProposals.change(tx, proposal, columns, 'changed')
-    else added.push({unitId, officialId, year, state: 'proposed' as const, ...columns})
+    const isSecond = occupied.has(rowId) && proposal?.family !== family
     occupied.add(rowId)
-  }
+    const key = hasDecorationOrHigher(career, decoration)
+      ? 'decoration.problem.held'
+      : isSecond && 'decoration.problem.twice'
+    const problem = key ? buildFieldError('', key, {name: career.name}) : null
+    return {career, proposal, columns: {...choice, decoration, family}, problem}
+  })
+}
+
+/** @throws Refusal invalid if a nomination has a problem */
+export async function saveNominations(tx: Tx, year: number, planned: ReturnType<typeof planNominations>) {
+  const problems = planned.flatMap(({problem}) => problem ?? [])
   if (problems.length > 0) throw invalid(problems)
+  const added = []
+  for (const {career, proposal, columns} of planned)
+    if (proposal) await decorationProposals.change(tx, proposal, columns, 'changed')
+    else added.push({unitId: career.unitId, officialId: career.id, year, state: 'proposed' as const, ...columns})
   await decorationProposals.addAll(tx, added, 'proposed')
 }
 

@@ -88,6 +88,7 @@ export const individualPlanList = defineList<Row>({
       ...pageByOffset((offset, limit) => listIndividualPlans(db, ability, {fiscalYear, day}, offset, limit)),
       withDetails: (rows) => withNamesOnDate(db, rows, day, ({officialId}) => officialId),
       href: ({id}) => individualPlanPath(id),
+      ticks: {kind: 'Official', idOf: ({officialId}) => officialId},
       uncounted: {column: 'state', label: t('individualPlan.uncounted'), test: ({state}) => state === 'draft'},
       notes: deleted ? [deleted] : [],
       page: async () => ({

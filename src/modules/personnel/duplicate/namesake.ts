@@ -41,14 +41,15 @@ export function buildPossibleDuplicateWarning(ability: Ability, rows: readonly O
  * `row` is the file being corrected; an unchanged name and birth date are not questioned again.
  */
 export async function listOfficialFormConfirmations(
-  tx: Tx,
+  tx: Pick<Tx, 'ability' | 'today'> & {db: Reader},
   body: OfficialFormBody,
   values: ParsedOfficialForm,
   row: OfficialRow | null,
   problems: Problem[],
 ) {
   if (areUnusualValuesConfirmed(body)) return []
-  const found = problems.some(({field}) => field === 'nationalId') ? [] : await namesakes(tx.db, values)
+  const isSamePerson = (['firstName', 'surname', 'birthDate'] as const).every((field) => values[field] === row?.[field])
+  const found = isSamePerson || problems.some(({field}) => field === 'nationalId') ? [] : await namesakes(tx.db, values)
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
   const namesake = isNew ? [{field: 'surname', message: buildPossibleDuplicateWarning(tx.ability, found)}] : []
   const before = row && (values.salary === row.salary ? row : await withSalaryBeforeChange(tx.db, row, body))

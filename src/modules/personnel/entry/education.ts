@@ -92,15 +92,3 @@ export function resolveEducationToStore(stored: string | null, submitted: string
     return {education: submitted, problem: null}
   return {education: stored, problem: {key: 'official.form.higherDegree', values: {degree}}}
 }
-
-/**
- * Decides whether to store the education text from a form, given the degrees in the official's file. `submitted` is
- * undefined if the form field could not be parsed, and then defaults to the stored text.
- */
-export async function resolveSubmittedEducation(
-  db: Reader,
-  {id, education}: OfficialWithEducation,
-  submitted: string | null = education,
-) {
-  return resolveEducationToStore(education, submitted, (await loadOfficialDegrees(db, [id])).get(id) ?? [])
-}

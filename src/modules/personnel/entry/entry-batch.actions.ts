@@ -1,10 +1,10 @@
 // Writes entries for many officials at once, such as a gazette's decorations or the results of a course.
-import {insertMany, type Tx} from '#core'
+import {inBatches, insertMany, type Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import type {PersonnelFileEntryTable} from '../tables.ts'
 import {removeEntry} from './entry.actions.ts'
-import {insertEntryVersions, loadValidEntriesByOfficial, supersedeEntry} from './entry.store.ts'
+import {insertEntryVersions, loadValidEntriesByOfficial, supersedeEntries, supersedeEntry} from './entry.store.ts'
 import type {PersonnelEntry} from './entry.ts'
 import {buildEntryEvent, toEntryEventFields} from './entry-event.ts'
 import type {EntryInput} from './entry-input.ts'
@@ -16,7 +16,7 @@ export type NewEntry = {official: {id: string; unitId: string}; kind: EntryKind;
  * Adds already validated entries to personnel files.
  * @throws Refusal forbidden unless the user may correct all the files.
  */
-export async function recordEntries(tx: Tx, entries: readonly NewEntry[]): Promise<void> {
+export async function recordEntries(tx: Tx, entries: readonly NewEntry[], reason?: string): Promise<void> {
   const rows = entries.map(({official, kind, given: {validFrom, validTo, details}}) => {
     tx.require('correct', 'Official', official)
     return buildNewEntryRow(tx, newId(), {officialId: official.id, kind: kind.name, validFrom, validTo, details})
@@ -26,7 +26,37 @@ export async function recordEntries(tx: Tx, entries: readonly NewEntry[]): Promi
     tx.record({
       ...buildEntryEvent('recorded', {entryId: rows[at]?.entryId ?? '', kind: kind.name}, official.unitId),
       after: toEntryEventFields({kind: kind.name, ...input}),
+      ...(reason && {reason}),
     })
+}
+
+/**
+ * Replaces entries by already validated corrections. The officials' rows must be locked.
+ * @throws Refusal forbidden unless the user may correct all the files.
+ */
+export async function correctEntries(
+  tx: Tx,
+  entries: readonly (NewEntry & {before: PersonnelEntry})[],
+  reason: string,
+) {
+  const rows = entries.map(({official, before, given: input}) => {
+    tx.require('correct', 'Official', official)
+    const {entryId, officialId, kind, version} = before
+    const after = {officialId, kind, ...input}
+    tx.record({
+      ...buildEntryEvent('corrected', before, official.unitId),
+      before: toEntryEventFields(before),
+      after: toEntryEventFields(after),
+      reason,
+    })
+    return {...buildNewEntryRow(tx, newId(), after), entryId, deed: 'corrected' as const, reason, version: version + 1}
+  })
+  const by = {at: tx.now, name: tx.actor.name}
+  await inBatches(
+    entries.map(({before}) => before.id),
+    (batch) => supersedeEntries(tx.db, batch, by),
+  )
+  await insertMany(tx.db, 'officialEntry', rows)
 }
 
 type NewEntryColumns = Pick<PersonnelEntry, 'officialId' | 'kind' | 'validFrom' | 'validTo' | 'details'>

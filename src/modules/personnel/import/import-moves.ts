@@ -20,7 +20,14 @@ export async function findExceededImportChangeLimit(
   {db, today}: {db: Reader; today: Day},
   importId: string,
 ): Promise<ExceededImportChangeLimit | null> {
-  const rows = await countOrderControlledChangeRows(db, importId)
+  return findExceededChangeLimit({db, today}, await countOrderControlledChangeRows(db, importId))
+}
+
+/** Compares a number of officials whose position, pay or status would change with the setting `imports.movedRows`. */
+export async function findExceededChangeLimit(
+  {db, today}: {db: Reader; today: Day},
+  rows: number,
+): Promise<ExceededImportChangeLimit | null> {
   const allowed = await readSetting(db, 'imports.movedRows', today)
   return rows > allowed ? {rows, allowed} : null
 }

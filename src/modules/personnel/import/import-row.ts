@@ -70,7 +70,7 @@ const changedByOrders = new Set<string>([
 ])
 
 /** Whether these changes replace something that otherwise only orders change: post, pay or status. */
-export const hasChangesRequiringPersonnelOrder = (changes: readonly FieldChange[]): boolean =>
+export const hasChangesRequiringPersonnelOrder = (changes: readonly {field: string; before: unknown}[]): boolean =>
   changes.some(({field, before}) => before !== null && changedByOrders.has(field))
 
 /**

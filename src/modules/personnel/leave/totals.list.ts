@@ -137,6 +137,7 @@ export const leaveTotalList = defineList<Row, LeaveDateRange>({
       readPage: createLeavePeoplePager(request, {period: half, today, officeOn: getHalfYearPostingDate(half)}),
       readAll: () => readAllRows(deps.db, ability, q, unit, half.from, today),
       withDetails: (rows) => withFigures(deps.db, rows, half),
+      ticks: {kind: 'Official'},
       href: ({id, unitToday, mayOpen}) => (mayOpen ? linkToTotal(ability, half, {id, unitId: unitToday}) : null),
       search: {hint: 'leave.search', isOwn: true},
       filters: () => [{name: 'unit', label: 'leave.field.unit', options: offices()}],

@@ -189,6 +189,7 @@ export const leaveYearList = defineList<Row>({
         return readAllRows(deps.db, deps, ability, [q, unit, year, today], chooseDetail(columnNames), law)
       },
       withDetails: (rows, columnNames) => withFigures(deps, rows, year, today, chooseDetail(columnNames)),
+      ticks: {kind: 'Official'},
       href: ({id, mayOpen}) => (mayOpen ? withQuery(officialLeavePath(id), {year}) : null),
       search: {hint: 'leave.search', isOwn: true},
       filters: () => [{name: 'unit', label: 'leave.field.unit', options: offices()}],

@@ -117,6 +117,7 @@ export const movementList = defineList<Movement>({
         movements.filter((row) => isListed(row.unitId, row.servedOn) && (moves || row.reason !== 'other-agency')),
       shown: ['name', 'positionTitle', 'level', 'direction', 'reason', 'servedOn', 'effectiveOn', 'agency', 'kind'],
       href,
+      ticks: {kind: 'Official', idOf: ({official}) => official.id},
       search: {},
       filters: () => [
         {name: 'unit', label: 'personnel.official.unit', options: listReadableUnitOptions(ability, directory, unit)},

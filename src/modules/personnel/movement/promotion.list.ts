@@ -56,6 +56,7 @@ export const promotionList = defineList<Promotion>({
       readAll: async () =>
         (await loadMovements(deps.db, today)).promotions.filter((row) => readable.has(row.after.unitId)),
       href,
+      ticks: {kind: 'Official', idOf: ({official}) => official.id},
       search: {},
       notes: [t('movement.promotions.note')],
       page: () => ({

@@ -57,6 +57,7 @@ export const secondmentList = defineList<Secondment>({
           ({unitId, homeUnitId}) => readable.has(unitId) || readable.has(homeUnitId ?? ''),
         ),
       href,
+      ticks: {kind: 'Official', idOf: ({official}) => official.id},
       notes: [t('movement.secondments.note')],
       page: () => ({
         lead: t('movement.secondments.lead', {day: today}),

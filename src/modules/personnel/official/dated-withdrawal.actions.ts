@@ -6,7 +6,8 @@ import {conflict, orNotFound, Refusal} from '#lib'
 import {isWrittenByOrder} from '../order/line/line.store.ts'
 import {validatePositionAvailable} from '../position/post-to-fill.ts'
 import {buildCurrentOfficialRow} from './forthcoming/index.ts'
-import {assertCanCorrectOfficial, buildOfficialEvent, validateOfficialUnit} from './official.actions.ts'
+import {assertCanCorrectOfficial, buildOfficialEvent} from './official.actions.ts'
+import {validateOfficialUnit} from './official-checks.ts'
 import {diffOfficialFields, listWithdrawableDatedRows, officialHistoryKinds} from './official-correction.ts'
 import {
   clearFormerCategory,
@@ -36,7 +37,7 @@ export async function withdrawDatedRow(tx: Tx, officialId: string, rowId: string
   const personnelType = (posting?.formerPersonnelType ?? row.personnelType) as typeof row.personnelType
   const next = buildCurrentOfficialRow({...row, personnelType}, remaining, tx)
   if (personnelType !== row.personnelType) await clearFormerCategory(tx.db, next)
-  const problems = await validateOfficialUnit(tx, next.unitId, row.unitId)
+  const problems = await validateOfficialUnit({...tx, tx}, next.unitId, row.unitId)
   if (next.status !== leftServiceStatus && (next.positionId !== row.positionId || row.status === leftServiceStatus))
     problems.push(...(await validatePositionAvailable(tx, {named: next, officialId, since: mistaken.validFrom})))
   if (problems[0]) throw new Refusal('conflict', problems[0].message)

@@ -16,7 +16,13 @@ import {createPositionResolver} from '../position/position-link.store.ts'
 import {needsPositionLookup} from '../position/position-link.ts'
 import type {OfficialHistoryRow, PostingColumns} from '../tables.ts'
 import {loadDatedRowsInForce} from './moment/moment.store.ts'
-import {officialHistoryTables, saveFormerCategory, supersedeDatedRows} from './official-file.store.ts'
+import {
+  type OfficialHistoryKind,
+  type OfficialHistoryRows,
+  officialHistoryTables,
+  saveFormerCategories,
+  supersedeDatedRows,
+} from './official-file.store.ts'
 import {
   nationalIdIndex,
   type OfficialRow,
@@ -53,6 +59,34 @@ export async function lockOfficials(db: Writer, ids: string[]): Promise<Map<stri
     lockRow(db, db.selectFrom('official').selectAll().where('id', 'in', batch)),
   )
   return new Map(rows.map((row) => [row.id, row as OfficialRow]))
+}
+
+/** Loads the dated rows of officials that are not superseded, and returns a lookup that gives them latest first. */
+export async function loadDatedRowsOfOfficials(
+  db: Reader,
+  ids: string[],
+): Promise<(id: string) => OfficialHistoryRows> {
+  async function load(kind: OfficialHistoryKind) {
+    const rows = await readInBatches(ids, (batch) =>
+      db
+        .selectFrom(officialHistoryTables[kind])
+        .selectAll()
+        .where('officialId', 'in', batch)
+        .where('supersededAt', 'is', null)
+        .orderBy('validFrom', 'desc')
+        .orderBy('id', 'desc'),
+    )
+    return Map.groupBy(rows, ({officialId}) => officialId)
+  }
+  const posting = await load('posting')
+  const salary = await load('salary')
+  const status = await load('status')
+  return (id) =>
+    ({
+      posting: posting.get(id) ?? [],
+      salary: salary.get(id) ?? [],
+      status: status.get(id) ?? [],
+    }) as OfficialHistoryRows
 }
 
 type Times = {now: string; today: Day}
@@ -239,7 +273,7 @@ async function changePostings(
       ({validFrom}, at) => (!moves && at === 0) || (validFrom !== null && from !== null && validFrom >= from),
     )
     superseded.push(...pluckIds(replaced))
-    if (moves && from && values.personnelType !== row.personnelType) await saveFormerCategory(db, row, from)
+    if (moves && from && values.personnelType !== row.personnelType) await saveFormerCategories(db, [row], from)
     added.push({...newDatedRow(row.id, from, times), ...toPostingColumns(values, postOf(change))})
   }
   await supersedeDatedRows(db, 'posting', superseded, times.now)

@@ -1,7 +1,7 @@
 // Queries for one official and their dated posting, salary and status rows.
 
 import {type Ability, cachedQuery, can, inBatches, lockRow, type Reader, rawQuery, type Writer} from '#core'
-import {newId} from '#lib'
+import {newId, pluckIds} from '#lib'
 import {type Day, endOfTime} from '#thai'
 import type {FormerCategoryColumn, OfficialHistoryRow, PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
@@ -184,15 +184,19 @@ export async function activatePendingHistoryRows(db: Writer, kind: OfficialHisto
   await db.updateTable(officialHistoryTables[kind]).set({pending: 0}).where('id', 'in', ids).execute()
 }
 
-/** Records that an official's postings before `since` were in the staff category that the official then left. */
-export const saveFormerCategory = (db: Writer, {id, personnelType}: OfficialRow, since: Day) =>
-  db
-    .updateTable('officialPosting')
-    .set({formerPersonnelType: personnelType})
-    .where('officialId', '=', id)
-    .where('formerPersonnelType', 'is', null)
-    .where((where) => where('validFrom', 'is', null).or('validFrom', '<', since))
-    .execute()
+/** Records that the officials' postings before `since` were in the staff category that each of them then left. */
+export async function saveFormerCategories(db: Writer, officials: readonly OfficialRow[], since: Day): Promise<void> {
+  for (const [formerPersonnelType, rows] of Map.groupBy(officials, ({personnelType}) => personnelType))
+    await inBatches(pluckIds(rows), (batch) =>
+      db
+        .updateTable('officialPosting')
+        .set({formerPersonnelType})
+        .where('officialId', 'in', batch)
+        .where('formerPersonnelType', 'is', null)
+        .where((where) => where('validFrom', 'is', null).or('validFrom', '<', since))
+        .execute(),
+    )
+}
 
 /** Makes a former staff category the current one again, so that a later correction applies to its postings too. */
 export const clearFormerCategory = (db: Writer, {id, personnelType}: OfficialRow) =>

@@ -5,6 +5,7 @@ import {fullName} from '#thai'
 import {officialsByIds} from '../order/order.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {formatPositionName, officialsPath} from './official.ts'
+import {lockOfficials} from './official-batch.store.ts'
 import type {OfficialRow} from './official-row.ts'
 
 export type SelectedOfficial = OfficialRow & {unitLabel: string | undefined}
@@ -12,9 +13,9 @@ export type SelectedOfficial = OfficialRow & {unitLabel: string | undefined}
 export const onOfficials = {
   kind: 'Official',
   listPath: officialsPath,
-  async load({db, ability}: BulkContext, ids: string[]): Promise<SelectedOfficial[]> {
+  async load({db, tx, ability}: BulkContext, ids: string[]): Promise<SelectedOfficial[]> {
     const directory = await unitDirectory(db)
-    return [...(await officialsByIds(db, ids)).values()]
+    return [...(await (tx ? lockOfficials(tx.db, ids) : officialsByIds(db, ids))).values()]
       .filter((row) => can(ability, 'read', 'Official', row))
       .map((row) => ({...row, unitLabel: directory.get(row.unitId)?.label}))
   },

@@ -81,8 +81,10 @@ function formerName(before: Values | null, {firstName, surname}: Values): Messag
 /** The name of the checkbox with which a user confirms unusual values. */
 export const unusualConfirmationField = 'unusualConfirmed'
 
+const confirmationSchema = checkboxFlag().catch(false)
+
 export const areUnusualValuesConfirmed = (body: Record<string, unknown>): boolean =>
-  checkboxFlag().catch(false).parse(body[unusualConfirmationField])
+  confirmationSchema.parse(body[unusualConfirmationField])
 
 /**
  * Returns the warnings about unusual values plus a request to confirm them, or an empty list if there are no warnings.
@@ -98,7 +100,7 @@ export const appendUnusualValuesConfirmation = (unusual: readonly Problem[]): Pr
 export const unusualValueConfirmationFields = {
   [unusualConfirmationField]: field.custom(
     {kind: 'checkbox', label: 'official.form.unusualConfirmed'},
-    checkboxFlag().catch(false),
+    confirmationSchema,
   ),
 }
 

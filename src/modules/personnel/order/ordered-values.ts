@@ -1,13 +1,12 @@
 // Finds the personnel order that set a value in an official's file. Spreadsheet imports and edit forms use this to
 // avoid overwriting such values.
-import type {Reader} from '#core'
 import type {Problem} from '#lib'
 import type {OfficialCorrectionPlan} from '../official/change/index.ts'
 import {fieldsByOfficialHistoryKind} from '../official/official-correction.ts'
 import type {OfficialHistoryRows} from '../official/official-file.store.ts'
 import {type OfficialRow, type OfficialValues, readOfficialField} from '../official/official-row.ts'
 import {pickValuesSetByOrderLine} from './line-values.ts'
-import {type AppliedOrderLine, listAppliedOrderLines} from './list/list.store.ts'
+import type {AppliedOrderLine} from './list/list.store.ts'
 import {formatOrderNumber} from './order.ts'
 
 type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown}
@@ -35,15 +34,14 @@ export function findOrderThatSetValue(
  * Rejects a correction that would overwrite a posting, salary or status set by a personnel order. A change that starts
  * on a later date is allowed, because it overwrites nothing.
  */
-export async function validateAgainstAppliedOrders(
-  db: Reader,
+export function validateAgainstAppliedOrders(
+  lines: readonly AppliedOrderLine[],
   row: OfficialRow,
   rows: OfficialHistoryRows,
   steps: OfficialCorrectionPlan['steps'],
 ) {
-  const replacing = steps.filter(({step}) => step.supersedes.length > 0)
-  const lines = replacing.length > 0 ? await listAppliedOrderLines(db, [row.id]) : []
-  return replacing
+  return steps
+    .filter(({step}) => step.supersedes.length > 0)
     .flatMap(({kind, step, values}) => {
       const replaced = rows[kind].find(({id}) => step.supersedes.includes(id))
       return fieldsByOfficialHistoryKind[kind].flatMap((field): Problem[] => {

@@ -104,3 +104,10 @@ export async function createPositionResolver(
   const candidates = await loadPositionCandidates(db, named)
   return (one) => pickMatchingPosition(candidates(one), one.positionTitle)?.id ?? null
 }
+
+export async function filterFrozenPositionIds(db: Reader, ids: readonly string[]): Promise<Set<string>> {
+  const rows = await readInBatches(ids, (batch) =>
+    db.selectFrom('position').select('id').where('id', 'in', batch).where('frozen', '=', 1),
+  )
+  return new Set(rows.map(({id}) => id))
+}

@@ -122,6 +122,7 @@ export const salaryIncreaseList = defineList<OrderedLine>({
       shown: ['name', 'agency', 'effectiveOn', 'grade', 'percent', 'raised', 'specialPay'],
       ...pageByOffset(read),
       href: ({id}) => salaryLinePath(id),
+      ticks: {kind: 'Official', idOf: ({officialId}) => officialId},
       filters: () => [
         {
           name: 'round',

@@ -38,7 +38,7 @@ export const listOrderedLines = (
     .innerJoin('official', 'official.id', 'salaryLine.officialId')
     .select(['salaryLine.id', 'salaryLine.unitId', 'salaryLine.salary', 'verdict', 'grade', 'percent', 'raised'])
     .select(['specialPay', 'retires', 'effectiveOn', 'staffKind', 'salaryPool.name as pool'])
-    .select(['title', 'firstName', 'surname'])
+    .select(['salaryLine.officialId', 'title', 'firstName', 'surname'])
     .$if(effectiveOn !== null, (all) => all.where('effectiveOn', '=', effectiveOn ?? ''))
     .orderBy('official.sortKey')
     .orderBy('salaryLine.id')

@@ -23,6 +23,7 @@ export function buildDevelopmentRouteAccess(officials: readonly TestAccountName[
   const forms: Record<string, RouteAccess> = {
     '/edit': keeps,
     '/courses/new': keeps,
+    '/courses/selection': names,
     '/courses/:id/edit': keeps,
     '/courses/:id/cancellation': keeps,
     '/courses/:id/participants': names,
@@ -53,6 +54,8 @@ export function buildDevelopmentRouteAccess(officials: readonly TestAccountName[
     'GET /duties/decorations/awarded/export.xlsx': exportsFiles,
     'GET /duties/development/documents/:id': keeps,
     'GET /duties/development/documents/:id/print': keeps,
+    'GET /duties/decorations/selection': keeps,
+    'POST /duties/decorations/selection': keeps,
     'GET /duties/decorations/import': keeps,
     'POST /duties/decorations/import': keeps,
     'GET /duties/decorations/import/example.xlsx': keeps,

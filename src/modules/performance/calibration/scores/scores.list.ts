@@ -254,6 +254,7 @@ export const appraisalScoreList = defineList<Row>({
         const readable = await findReadableAppraisalIds(db, ability, purpose === 'page' ? pluckIds(rows) : [])
         return rows.map((row) => ({...row, isReadable: readable.has(row.id)}))
       },
+      ticks: {kind: 'Official', idOf: ({officialId}) => officialId},
       href: ({id, isReadable}) => (isReadable ? appraisalFormPath(id) : null),
       rowActions: ({id, state}) => [
         canOpine &&

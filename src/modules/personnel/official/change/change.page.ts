@@ -29,7 +29,10 @@ type FormContext = {ability: Ability; directory: UnitDirectory; lang: Lang; toda
  * Lists the unit options for an official: the open units to which the user may add officials, and the official's
  * current unit.
  */
-export function officialUnitOptions({ability, directory}: FormContext, stored: string | null) {
+export function officialUnitOptions(
+  {ability, directory}: Pick<FormContext, 'ability' | 'directory'>,
+  stored: string | null,
+) {
   return [...directory.values()]
     .filter(
       ({id, closedOn}) => id === stored || (closedOn === null && can(ability, 'create', 'Official', {unitId: id})),

@@ -45,6 +45,7 @@ export type OfficialFormBody = Record<string, string | string[]>
 /** The result of parsing the form. `values` is complete only if `problems` is empty. */
 type FormReading = {values: ParsedOfficialForm; problems: Problem[]}
 
+const sexSchema = z.object({sex: optionalChoice(sexes)})
 const yesNoSchema = optionalChoice(['yes', 'no'])
 
 const circumstances = z.object({
@@ -89,7 +90,7 @@ export function readOfficialForm(
 }
 
 function readSex({sex}: OfficialFormBody, problems: Problem[]): Pick<ParsedOfficialForm, 'sex'> {
-  const read = z.object({sex: optionalChoice(sexes)}).safeParse({sex})
+  const read = sexSchema.safeParse({sex})
   if (!read.success) problems.push(...zodErrorToFieldErrors(read.error))
   return read.data ?? {}
 }

@@ -144,13 +144,14 @@ export async function loadOfficialPositionsOnDate(
 ): Promise<OfficialPositionSummary[]> {
   if (ids.length === 0) return []
   const now = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
-  const then = await applyPostingsOnDate(db, now, day)
-  const rows = now.map((row) => ({...(then.find(({id}) => id === row.id) ?? row), ...pending?.get(row.id)}))
+  const then = new Map((await applyPostingsOnDate(db, now, day)).map((row) => [row.id, row]))
+  const rows = now.map((row) => ({...(then.get(row.id) ?? row), ...pending?.get(row.id)}))
   const postIds = rows.map(({positionId}) => positionId ?? '')
   const posts = await db.selectFrom('position').selectAll().where('id', 'in', postIds).execute()
+  const postsById = new Map(posts.map((post) => [post.id, post]))
   const units = await loadUnitDirectoryOnDate(db)
   return rows.map((row) => {
-    const post = posts.find(({id}) => id === row.positionId)
+    const post = postsById.get(row.positionId ?? '')
     const unit = units.get(row.unitId)
     return {
       officialId: row.id,
