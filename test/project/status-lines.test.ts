@@ -32,6 +32,7 @@ const exceptions = {
   'floats, or has its room reserved, in the stylesheet of its page': [
     'audit/risk/grid.hbs',
     'audit/schedule/_editor.hbs',
+    'lists/_ticks.hbs',
   ],
 }
 

@@ -76,6 +76,10 @@ function bundleScripts(names: readonly string[]): string {
   return shared.map(read).join('') + scripts.map((name) => `{\n${read(name)}}\n`).join('')
 }
 
+/** Gives a page's own script the shared scripts that it names in a line such as `// Needs notice.js`. */
+const withNeededScripts = (script: string): string =>
+  script.replace(/^\/\/ Needs ([\w-]+\.js)$/gm, (_, name) => readText(new URL(name, ownDir)))
+
 type Collection = {byName: Map<string, Asset>; byPath: Map<string, Asset>}
 
 function collect(): Collection {
@@ -85,7 +89,10 @@ function collect(): Collection {
   const names = readdirSync(ownDir)
   for (const name of names.filter((name) => isStandaloneScript(name) || /\.(svg|png|page\.css)$/.test(name))) {
     const file = new URL(name, ownDir)
-    byName.set(name, asset(name, name.endsWith('.png') ? readFileSync(file) : Buffer.from(readText(file))))
+    byName.set(
+      name,
+      asset(name, name.endsWith('.png') ? readFileSync(file) : Buffer.from(withNeededScripts(readText(file)))),
+    )
   }
   const js = bundleScripts(names)
   byName.set('mukda.js', asset('mukda.js', Buffer.from(js)))

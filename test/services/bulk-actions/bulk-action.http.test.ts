@@ -103,6 +103,16 @@ test('each row takes its own amount, and all errors come at once with the typed 
   ])
 })
 
+test('the list of eligible officials proposes a promotion with its subject and authority', async (t) => {
+  const {deps, hr, senior} = await setUp(t)
+  t.regex((await hr.get(`${staff}/eligible`)).text, /name="orderKind" value="promote"/)
+  const opened = await openBulkAction(hr, action, [senior.id], {orderKind: 'promote'})
+  await (await opened.preview({effectiveOn: '1/2/2570'})).confirm()
+  const order = await deps.db.selectFrom('personnelOrder').selectAll().executeTakeFirstOrThrow()
+  t.like(order, {kind: 'promote', subject: 'เลื่อนข้าราชการ'})
+  t.regex(order.cites ?? '', /^มาตรา 57 และมาตรา 63/)
+})
+
 test('the choice of all rows follows the filter, and leaves out a record that joins the list afterwards', async (t) => {
   const {deps, hr, treasury, senior, listLines} = await setUp(t)
   const opened = await openBulkAction(hr, action, {list: `${staff}?q=สมชาย`})

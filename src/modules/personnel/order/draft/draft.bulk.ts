@@ -26,7 +26,8 @@ import {type OrderAction, orderActions, orderPath, ordersPath} from '../order.ts
 import {buildRenewalOrderLine} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import {draftOrder} from './draft.actions.ts'
-import {orderHeadingFields, pickOrderHeadingValues} from './draft.fields.ts'
+import {orderHeadingFields, pickOrderHeadingValues, proposedSubjectField} from './draft.fields.ts'
+import {buildHeadingWidgets, proposeOrderHeading} from './draft.proposal.ts'
 
 /** An order that grants authority has no annex, because each of its entries is different. */
 const kinds = orderActions.filter(getAnnexColumnsForAction)
@@ -44,7 +45,7 @@ const showForItsKinds = <F extends Partial<Record<AnnexField, Field>>>(fields: F
 
 const {otherOffice, toUnitId, toPositionTitle, toPositionType, toPositionLevel, untilOn} = orderLineFields
 const {toDepartment, toRegisterKeeper, toPayer, toPositionNumber, toSalary} = orderLineFields
-const {correctsOrderId: _, subject, effectiveOn, ...otherHeadingFields} = orderHeadingFields
+const {effectiveOn, preamble, cites, delegationCited, secret} = orderHeadingFields
 
 const sharedLineFields = showForItsKinds({
   ...{toPositionLevel, toPositionType, toUnitId, toPositionTitle, otherOffice},
@@ -53,9 +54,9 @@ const sharedLineFields = showForItsKinds({
 const fields = {
   kind: field.select(kinds, 'order.kind', {label: 'order.kindTitle'}),
   effectiveOn,
-  subject,
+  subject: proposedSubjectField,
   ...sharedLineFields,
-  ...otherHeadingFields,
+  ...{preamble, cites, delegationCited, secret},
 }
 const rowFields = {toPositionNumber, toSalary, contractNumber: contractRenewalLineFields.contractNumber}
 
@@ -85,6 +86,11 @@ async function findEarlyPromotions({deps, db, today}: BulkContext, day: Day): Pr
   return new Set(pluckIds(careers.filter((career) => findEligibility(career)?.state === 'not-yet')))
 }
 
+function findSharedCategory(officials: readonly SelectedOfficial[]): string | undefined {
+  const [only, another] = new Set(officials.map(({personnelType}) => personnelType))
+  return another ? undefined : only
+}
+
 async function requireProvince({db, ability}: BulkContext) {
   const province = await findProvinceForDraftingOrders(db, ability)
   if (!province) throw forbidden()
@@ -98,16 +104,23 @@ export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof 
   allows: (ability) => canSome(ability, 'draft', 'Order'),
   fields,
   rowFields: ({kind}) => pickFieldsOfKind(kind, rowFields),
-  async widgets({db}) {
+  async widgets(context, officials) {
+    const {db, t} = context
+    const province = await requireProvince(context)
     const open = [...(await unitDirectory(db)).values()].filter(({closedOn}) => closedOn === null)
     return {
+      ...(await buildHeadingWidgets(db, province.id, kinds, {personnelType: findSharedCategory(officials)}, t)),
       toUnitId: {options: open.map(({id, label}) => ({value: id, label}))},
       toPositionLevel: {help: 'order.bulk.levelHelp'},
     }
   },
-  suggest(_, officials, {orderKind: kind}) {
+  async suggest(context, officials, {orderKind}) {
+    const kind = kinds.find((each) => each === orderKind)
+    if (!kind) return {}
+    const about = {kind, personnelType: findSharedCategory(officials)}
+    const {subject, cites} = await proposeOrderHeading(context.db, (await requireProvince(context)).id, about)
     const [day, ...otherDays] = new Set(officials.map(({retiresOn}) => retiresOn))
-    return {kind, effectiveOn: kind === 'retire' && otherDays.length === 0 ? day : undefined}
+    return {kind, subject, cites, effectiveOn: kind === 'retire' && otherDays.length === 0 ? day : undefined}
   },
   check: ({kind, ...input}) => [
     ...validateLineTypeAndLevel(pickFieldsOfKind(kind, input)),
@@ -120,10 +133,10 @@ export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof 
     const {db, ability, t} = context
     const {kind} = input
     const province = await requireProvince(context)
-    const heading = {kind, ...pickOrderHeadingValues({...input, correctsOrderId: null})}
+    const heading = {kind, ...pickOrderHeadingValues({...input, subject: input.subject ?? '', correctsOrderId: null})}
     const unsaved = {id: newId(), unitId: province.id, origin: 'own', state: 'draft', issued: 0, secret: 0}
-    const absent = {salaryRoundId: null, correctsOrderId: null, appliedAt: null, subject: ''}
-    const order = {kind, effectiveOn: input.effectiveOn, ...unsaved, ...absent} as OrderTable
+    const absent = {salaryRoundId: null, correctsOrderId: null, appliedAt: null}
+    const order = {kind, subject: heading.subject, effectiveOn: input.effectiveOn, ...unsaved, ...absent} as OrderTable
     const inputs = officials.map((row) => buildLineInput(kind, row, {...input, ...rowInputOf(row.id)}))
     const planned = await planOrderLines(context, order, [], inputs)
     const pending = await findPendingOrdersByOfficial(db, ability, pluckIds(officials), [kind])

@@ -26,6 +26,13 @@ export const orderHeadingFields = {
   secret: field.checkbox({label: 'order.secret', optional: true}),
 }
 
+/** The subject of the province's own new order, which takes a proposal if it is left blank. */
+export const proposedSubjectField = field.text(200, {
+  label: 'order.subject',
+  help: 'order.proposed.subject',
+  optional: true,
+})
+
 /** The pages send `yes`, so that a correction starts as a copy of the original. Without it, a correction starts empty. */
 export const copyOriginalField = field.hidden(z.unknown().transform((value) => value === 'yes' || value === true))
 

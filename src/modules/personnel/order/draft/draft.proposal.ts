@@ -1,5 +1,5 @@
 // Proposes the subject and the legal authority of the province's own order from its kind.
-import {type Listener, type Reader, rowById, translator} from '#core'
+import {type Listener, type Reader, rowById, type Translate, translator} from '#core'
 import {civilServant} from '../../official/official.ts'
 import {orders} from '../order.store.ts'
 import {formatOrderNumber, type OrderKind, undoesAnotherOrder} from '../order.ts'
@@ -104,6 +104,24 @@ export async function proposeOrderHeading(
     delegationCited: latest?.delegationCited ?? null,
     isUnconfirmed: !latest && usual?.isUnconfirmed === true,
   }
+}
+
+/** Makes the choice of a kind fill in its subject and authority, and says which authorities are not confirmed. */
+export async function buildHeadingWidgets(
+  db: Reader,
+  provinceId: string,
+  kinds: readonly OrderKind[],
+  about: Omit<OrderToPropose, 'kind'>,
+  translate: Translate,
+) {
+  const proposals = await Array.fromAsync(kinds, async (kind) => ({
+    kind,
+    ...(await proposeOrderHeading(db, provinceId, {kind, ...about})),
+  }))
+  const unconfirmed = proposals.filter((each) => each.isUnconfirmed).map(({kind}) => translate(`order.kind.${kind}`))
+  const fills = Object.fromEntries(proposals.map(({kind, subject, cites}) => [kind, {subject, cites: cites ?? ''}]))
+  const help = unconfirmed.length > 0 ? 'order.proposed.unconfirmedCites' : 'order.proposed.cites'
+  return {kind: {fills}, cites: {help, values: {kinds: unconfirmed.join(', ')}}}
 }
 
 const listPersonnelTypes = (db: Reader, orderId: string) =>

@@ -42,12 +42,13 @@ import {
   orderHeadingFields,
   orderKindField,
   pickOrderHeadingValues,
+  proposedSubjectField,
   recordedOrderFields,
   toRecordedOrderColumns,
   validateCorrectedOrderChoice,
   validateOrderNumberYear,
 } from './draft.fields.ts'
-import {proposeOrderHeading} from './draft.proposal.ts'
+import {buildHeadingWidgets, proposeOrderHeading} from './draft.proposal.ts'
 import {listResolutionsForOrder} from './draft.resolutions.ts'
 
 const entryFields = {...allOrderLineFields, ...unusualValueConfirmationFields}
@@ -128,10 +129,7 @@ export function newOrderRoutes(router: Routes, deps: Deps): void {
 
   form('draft', {
     ...newAt(ordersPath, 'own'),
-    fields: {
-      ...newFields,
-      subject: field.text(200, {label: 'order.subject', help: 'order.proposed.subject', optional: true}),
-    },
+    fields: {...newFields, subject: proposedSubjectField},
     check: (input, {entry}) => [
       ...validateCorrectedOrderChoice(input),
       ...validateNeededLineFields(entry?.action, input),
@@ -219,17 +217,10 @@ const describeOrder = (kind: OrderKind, official: OfficialRow, t: Translate): st
 const proposeHeading = ({db}: Deps, {province, official, original}: NewOrderContext, kind: OrderKind) =>
   proposeOrderHeading(db, province.id, {kind, personnelType: official?.personnelType, original})
 
-/** Makes the choice of a kind fill in its subject and authority, and says which authorities are not confirmed. */
-async function buildProposalWidgets(deps: Deps, context: NewOrderContext, t: Translate) {
-  const kinds = context.entry ? [context.entry.action] : orderKinds
-  const proposals = await Array.fromAsync(kinds, async (kind) => ({
-    kind,
-    ...(await proposeHeading(deps, context, kind)),
-  }))
-  const unconfirmed = proposals.filter((each) => each.isUnconfirmed).map(({kind}) => formatOrderKind(kind, false, t))
-  const fills = Object.fromEntries(proposals.map(({kind, subject, cites}) => [kind, {subject, cites: cites ?? ''}]))
-  const help = unconfirmed.length > 0 ? 'order.proposed.unconfirmedCites' : 'order.proposed.cites'
-  return {cites: {help, values: {kinds: unconfirmed.join(', ')}}, ...(!context.entry && {kind: {fills}})}
+async function buildProposalWidgets({db}: Deps, {province, official, original, entry}: NewOrderContext, t: Translate) {
+  const about = {personnelType: official?.personnelType, original}
+  const {kind, cites} = await buildHeadingWidgets(db, province.id, entry ? [entry.action] : orderKinds, about, t)
+  return entry ? {cites} : {kind, cites}
 }
 
 /** Proposes what an order that corrects or cancels the original shares with it. */
