@@ -53,7 +53,9 @@ function mark(box, at) {
 }
 
 function show(box, sought) {
-  box.shown = [...box.select.options].filter(({value, text}) => value !== '' && hasSought(text, sought))
+  box.shown = [...box.select.options].filter(
+    ({value, text, disabled}) => value !== '' && !disabled && hasSought(text, sought),
+  )
   box.list.replaceChildren(
     ...box.shown.map(({text}, index) =>
       element('li', {id: `${box.list.id}-${index}`, role: 'option', 'aria-selected': 'false'}, {textContent: text}),
@@ -77,7 +79,7 @@ function choose(box, option) {
 
 function leave(box) {
   const typed = searchKey(box.input.value)
-  const options = [...box.select.options]
+  const options = [...box.select.options].filter(({disabled}) => !disabled)
   const exact = options.find(({text, value}) => (typed === '' ? value === '' : searchKey(text) === typed))
   // Users do not type an option's bracketed suffix, so it is ignored, unless it is needed to distinguish options with
   // the same name.

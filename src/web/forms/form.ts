@@ -23,8 +23,18 @@ type FieldKind =
   | 'textarea'
   | 'file'
 
-/** A choice, with its label in the reader's language. `fixed`: ticked, and cannot be unticked. */
-export type Option = {value: string; label: string; help?: string; fixed?: boolean}
+/** A choice, with its label in the reader's language. */
+export type Option = {
+  value: string
+  label: string
+  help?: string
+  /** The checkbox is ticked, and cannot be unticked. */
+  fixed?: boolean
+  /** The radio button cannot be chosen, and `help` says why. */
+  disabled?: boolean
+  /** A select offers the option only under this condition. This needs JavaScript, so the action must check it too. */
+  onlyIf?: VisibilityCondition
+}
 
 /** One field as a page declares it: `label`, `help` and `blank` are message keys. */
 export type FieldDefinition = {
@@ -131,13 +141,15 @@ function buildHelpText(field: FieldDefinition, t: Translate): string | null {
 function shownOptions(field: FieldDefinition, chosen: readonly string[], conditions: NumberedVisibilityConditions) {
   const id = fieldElementId(field.name)
   const selected = new Set(chosen)
-  return (field.options ?? []).map(({value, label, help, fixed}, index) => ({
+  return (field.options ?? []).map(({value, label, help, fixed, disabled, onlyIf}, index) => ({
     id: `${id}-${index}`,
     value,
     label,
     help: help ?? null,
     selected: fixed === true || selected.has(value),
     fixed: fixed ?? false,
+    ...(disabled && {disabled}),
+    ...(onlyIf && {condition: JSON.stringify(onlyIf)}),
     meets: conditions.metBy(field.name, value),
   }))
 }

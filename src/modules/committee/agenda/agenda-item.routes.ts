@@ -38,7 +38,7 @@ import {
   moveAgendaItem,
   withdrawAgendaItem,
 } from './agenda-item.actions.ts'
-import {agendaItemFields} from './agenda-item.fields.ts'
+import {agendaItemFields, agendaPartOptions} from './agenda-item.fields.ts'
 import {agendaItemPage} from './agenda-item.page.ts'
 import {listAgendaItemParties, listCarryOverSourceMeetings} from './agenda-item.store.ts'
 import {agendaItemPath, agendaItemSubject, agendaParts} from './agenda-item.ts'
@@ -143,6 +143,10 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     },
     widgets: async ({row, item}, t, {state}) => ({
       ...kindWidget(row, t),
+      // An item stays in its part once the members know its number.
+      ...(item.toldOn !== null && {
+        part: {options: agendaPartOptions(t).filter(({value}) => Number(value) === item.part)},
+      }),
       takesAnnex: (await buildAnnexChangeNotice(deps.db, state.caller.ability, item, t)) && {},
     }),
     merges: true,

@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, invalid, invalidField, newId, notFound, orNotFound, pluckIds} from '#lib'
+import {conflict, invalid, invalidField, type Message, newId, notFound, orNotFound, pluckIds} from '#lib'
 import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
@@ -138,6 +138,20 @@ async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
   return {room, item, resolution}
 }
 
+/** Says why a participant cannot be named as dissenting, or returns null if the participant can. */
+export function findDissentProblem(
+  resolution: ResolutionTable,
+  cast: readonly {memberId: string; choice: string}[],
+  {id, name}: {id: string; name: string},
+): Message | null {
+  const own = cast.find(({memberId}) => memberId === id)
+  const {choice, count} = getMinorityVote(resolution)
+  if (own ? own.choice !== choice : resolution.way === 'by-name')
+    return {key: 'resolution.problem.notAgainst', values: {name}}
+  const areAllNamed = cast.filter((each) => each.choice === choice).length >= count
+  return !own && areAllNamed ? {key: 'resolution.problem.allNamed', values: {count}} : null
+}
+
 /**
  * Records why an outvoted member dissents. The minutes give the member's name and reason (s.83). A null reason
  * states that the member gave none.
@@ -153,16 +167,14 @@ export async function recordDissent(tx: Tx, meetingId: string, itemId: string, i
     throw invalidField('memberId', 'resolution.problem.tookNoPart', {name: seat.name})
   const cast = await listResolutionBallots(tx.db, resolution.id)
   const own = cast.find(({memberId}) => memberId === seat.id)
-  const {choice, count} = getMinorityVote(resolution)
-  if (own ? own.choice !== choice : resolution.way === 'by-name')
-    throw invalidField('memberId', 'resolution.problem.notAgainst', {name: seat.name})
+  const problem = findDissentProblem(resolution, cast, seat)
+  if (problem) throw invalidField('memberId', problem.key, problem.values)
+  const {choice} = getMinorityVote(resolution)
   const {reason} = input
   const withoutReason = reason === null ? 1 : null
   const payload = {after: {name: seat.name}, ...(reason !== null && {reason}), unitId: resolution.unitId}
   if (own) await ballots.change(tx, own, {reason, withoutReason}, 'dissented', payload)
   else {
-    if (cast.filter((each) => each.choice === choice).length >= count)
-      throw invalidField('memberId', 'resolution.problem.allNamed', {count})
     const ballot = {resolutionId: resolution.id, memberId: seat.id, choice, reason, withoutReason}
     await ballots.add(tx, ballot, 'dissented', payload)
   }

@@ -21,7 +21,13 @@ import {mentionCorrections} from '../minutes/minutes.ts'
 import {calculateRoomQuorum, listClosedItemParticipants, listParticipants} from '../room/sitting.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import {isDisciplinaryPenaltyItem} from './penalty.ts'
-import {addResolutionTask, recordAgendaItemResolution, recordDissent, removeDissent} from './resolution.actions.ts'
+import {
+  addResolutionTask,
+  findDissentProblem,
+  recordAgendaItemResolution,
+  recordDissent,
+  removeDissent,
+} from './resolution.actions.ts'
 import {
   adaptWidgetsToVoteMethod,
   buildRemarkAnswerFields,
@@ -32,7 +38,7 @@ import {
 import {buildVoteFormHeader, defaultResolutionText, listVoteWarningsToConfirm} from './resolution.page.ts'
 import {listResolutionBallots, resolutions} from './resolution.store.ts'
 import {resolutionPath} from './resolution.ts'
-import {canAddTaskToNotedItem, getMinorityVote} from './resolution-wording.ts'
+import {canAddTaskToNotedItem} from './resolution-wording.ts'
 import {voteMethods} from './vote.ts'
 
 export function resolutionRoutes(router: Routes, deps: Deps): void {
@@ -89,11 +95,10 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     fields: dissentFields,
     check: ({reason, withoutReason}) =>
       reason === null && !withoutReason ? [buildFieldError('reason', 'form.required')] : [],
-    // After a roll-call vote, the form for recording a dissent offers only the members who voted with the minority.
     async widgets({sitting, item, resolution}) {
       const ballots = await listResolutionBallots(deps.db, resolution.id)
-      const seats = listClosedItemParticipants(sitting, item, sitting.recusals).filter(({id}) =>
-        ballots.every(({memberId, choice}) => memberId !== id || choice === getMinorityVote(resolution).choice),
+      const seats = listClosedItemParticipants(sitting, item, sitting.recusals).filter(
+        (seat) => !findDissentProblem(resolution, ballots, seat),
       )
       return {memberId: {options: buildMemberSelectOptions(seats)}}
     },

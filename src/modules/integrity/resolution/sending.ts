@@ -95,9 +95,15 @@ export const sentToCommitteeStep = defineStepKind({
   words: 'required',
   own: ['words'],
   asks: (at) => ({
-    to: ask.singleChoice(ask.translatedChoices('verdict.by', subcommittees), {
-      first: findResponsibleSubcommittee(at) ?? '',
-    }),
+    to: ask.singleChoice(
+      ask.translatedChoices(
+        'verdict.by',
+        subcommittees.filter((each) => each === (findResponsibleSubcommittee(at) ?? each)),
+      ),
+      {
+        first: findResponsibleSubcommittee(at) ?? '',
+      },
+    ),
     matter: buildAccusationQuestion(at),
     ...(at.fromPaper && {decidedOutside: ask.checkboxQuestion()}),
   }),

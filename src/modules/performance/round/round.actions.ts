@@ -57,31 +57,24 @@ export async function createAppraisalRounds(tx: Tx, {unitId, fiscalYear}: Create
   const existing = await listAppraisalRoundsOfUnit(tx.db, unitId)
   const bands = await loadOfficeRatingBands(tx.db, tx.today)
   const rows = appraisedStaffKinds.flatMap((staffKind) =>
-    listAppraisalPeriods(staffKind, fiscalYear)
-      .filter(
-        ({number}) =>
-          !existing.some(
-            (each) => each.staffKind === staffKind && each.fiscalYear === fiscalYear && each.number === number,
-          ),
+    listMissingPeriods(existing, staffKind, fiscalYear).map((period): NewRow<'appraisalRound'> => {
+      const earlier = existing.find(
+        (each) => each.staffKind === staffKind && each.startsOn < period.startsOn && !each.destroyedOn,
       )
-      .map((period): NewRow<'appraisalRound'> => {
-        const earlier = existing.find(
-          (each) => each.staffKind === staffKind && each.startsOn < period.startsOn && !each.destroyedOn,
-        )
-        return {
-          unitId,
-          staffKind,
-          fiscalYear,
-          ...period,
-          ...(earlier ? copyRoundRules(earlier) : buildDefaultRules(staffKind, fiscalYear)),
-          ...(bands[staffKind] && {bands: bands[staffKind]}),
-          agreedBy: addDays(addMonths(period.startsOn, 1), -1),
-          scoredBy: addDays(period.endsOn, 10),
-          reviewedBy: addDays(period.endsOn, 17),
-          acknowledgedBy: addMonths(period.endsOn, 1),
-          state: 'draft',
-        }
-      }),
+      return {
+        unitId,
+        staffKind,
+        fiscalYear,
+        ...period,
+        ...(earlier ? copyRoundRules(earlier) : buildDefaultRules(staffKind, fiscalYear)),
+        ...(bands[staffKind] && {bands: bands[staffKind]}),
+        agreedBy: addDays(addMonths(period.startsOn, 1), -1),
+        scoredBy: addDays(period.endsOn, 10),
+        reviewedBy: addDays(period.endsOn, 17),
+        acknowledgedBy: addMonths(period.endsOn, 1),
+        state: 'draft',
+      }
+    }),
   )
   if (rows.length === 0) throw invalidField('fiscalYear', 'appraisalRound.problem.there')
   await appraisalRounds.addAll(tx, rows, 'made')
@@ -327,4 +320,18 @@ export const roundAnnouncementOnPaperHandler: SignatureHandler = {
     const round = await roundById(db, subjectId)
     return [{label: t('appraisalRound.one'), value: round ? t(`appraisalRound.state.${round.state}`) : null}]
   },
+}
+
+type ExistingRounds = Awaited<ReturnType<typeof listAppraisalRoundsOfUnit>>
+
+const listMissingPeriods = (existing: ExistingRounds, staffKind: (typeof appraisedStaffKinds)[number], year: number) =>
+  listAppraisalPeriods(staffKind, year).filter(
+    ({number}) =>
+      !existing.some((each) => each.staffKind === staffKind && each.fiscalYear === year && each.number === number),
+  )
+
+/** Lists those of the fiscal years in which the unit still lacks a round. */
+export async function listYearsLackingRounds(db: Reader, unitId: string, years: readonly number[]): Promise<number[]> {
+  const existing = await listAppraisalRoundsOfUnit(db, unitId)
+  return years.filter((year) => appraisedStaffKinds.some((kind) => listMissingPeriods(existing, kind, year).length > 0))
 }

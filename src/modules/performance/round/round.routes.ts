@@ -1,4 +1,4 @@
-import {canSome, type Deps, type Translate} from '#core'
+import {canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import {
   buildApprovalScanNotes,
@@ -50,6 +50,7 @@ import {correctReleaseDate, findImportedScoresCorrectionPath, requireRoundReleas
 import {
   announceRound,
   createAppraisalRounds,
+  listYearsLackingRounds,
   mayEditRound,
   proposeRound,
   recordRoundAnnouncementFromPaper,
@@ -98,6 +99,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   router.get(appraisalsPath, (ctx) => showRounds(ctx, deps))
   const messages = {messages: 'appraisalRound', keyOf: (name: string) => `appraisalRound.${name}`}
   const thisYear = () => fiscalYearOf(deps.clock.today())
+  const nearYears = () => [0, 1, -1].map((ahead) => thisYear() + ahead)
   formGroup(router, deps, {...messages, above: (_, t) => [appraisalsCrumb(t)]})('make', {
     path: `${roundsPath}/new`,
     postTo: roundsPath,
@@ -106,20 +108,19 @@ export function roundRoutes(router: Routes, deps: Deps): void {
       return listAppraisableUnits(deps.db, caller.ability)
     },
     fields: {fiscalYear: field.integer(2550, 2700, {kind: 'select', blank: null}), unitId: field.reference()},
-    widgets: (units) => ({
-      fiscalYear: {
-        options: (t: Translate) =>
-          toFiscalYearOptions(
-            [0, 1, -1].map((ahead) => thisYear() + ahead),
-            t,
-          ),
-      },
-      unitId: {options: toNamedSelectOptions(units)},
-    }),
-    values: (units) => ({
-      fiscalYear: thisYear(),
-      unitId: (units.find(({kind}) => kind === 'province') ?? units[0])?.id,
-    }),
+    async widgets(units, t) {
+      const lacking = await Array.fromAsync(units, ({id}) => listYearsLackingRounds(deps.db, id, nearYears()))
+      const options = toFiscalYearOptions(nearYears(), t).map((option) => {
+        const is = units.flatMap(({id}, at) => (lacking[at]?.includes(Number(option.value)) ? id : []))
+        return {...option, onlyIf: {field: 'unitId', is: ['', ...is]}}
+      })
+      return {fiscalYear: {options}, unitId: {options: toNamedSelectOptions(units)}}
+    },
+    async values(units) {
+      const unitId = (units.find(({kind}) => kind === 'province') ?? units[0])?.id
+      const [fiscalYear = thisYear()] = await listYearsLackingRounds(deps.db, unitId ?? '', nearYears())
+      return {fiscalYear, unitId}
+    },
     run: async (tx, _, input) => ({count: await createAppraisalRounds(tx, input), year: input.fiscalYear}),
     redirect: ({year}) => `${appraisalsPath}?year=${year}`,
     flash: ({count}) => ({key: 'appraisalRound.said.made', values: {count}}),

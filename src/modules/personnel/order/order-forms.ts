@@ -5,9 +5,10 @@ import {conflict, forbidden, orNotFound} from '#lib'
 import {listSigners, signerWidget} from '#services/signatures'
 import {type Day, isSameName} from '#thai'
 import {type Ctx, formGroup, idParam, type Routes} from '#web'
+import {findUndoingProblem} from './correction/correction.ts'
 import {canDraftOrders} from './order.actions.ts'
 import {listCorrectableOrders, loadOrderApprover, orders} from './order.store.ts'
-import {formatOrderNumber, orderPath, ordersPath} from './order.ts'
+import {formatOrderNumber, type OrderKind, orderPath, ordersPath} from './order.ts'
 import {buildProvincialOrderSigningPolicy, describeOrderToSign} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
@@ -71,10 +72,22 @@ const maxOrderOptions = 200
 /**
  * Builds the choices of an order's heading: the orders that it can correct, and the suggested signers.
  * @param chosen the order that is already chosen, which is offered even if it is not among the latest
+ * @param kind the order's kind, unless the form asks for it
  */
-export async function loadOrderHeadingWidgets(deps: Deps, unitId: string, ctx: Ctx, chosen: OrderTable | undefined) {
+export async function loadOrderHeadingWidgets(
+  deps: Deps,
+  unitId: string,
+  ctx: Ctx,
+  chosen: OrderTable | undefined,
+  kind?: OrderKind,
+) {
   const correctable = await listCorrectableOrders(deps.db, ctx.state.caller.ability, maxOrderOptions)
   if (chosen && !correctable.some(({id}) => id === chosen.id)) correctable.push(chosen)
-  const options = correctable.map((row) => ({value: row.id, label: `${formatOrderNumber(row) ?? ''} ${row.subject}`}))
+  const kinds = (['correct', 'cancel'] as const).filter((each) => each === (kind ?? each))
+  const options = correctable.flatMap((row) => {
+    const is = kinds.filter((each) => !findUndoingProblem(each, row))
+    const label = `${formatOrderNumber(row) ?? ''} ${row.subject}`
+    return is.length > 0 || row.id === chosen?.id ? {value: row.id, label, onlyIf: {field: 'kind', is}} : []
+  })
   return {correctsOrderId: {options}, ...(await loadOrderSignerWidgets(deps, unitId, ctx))}
 }

@@ -1,13 +1,14 @@
 import type {Problem} from '#lib'
-import {field, type Input, toUntranslatedOptions, type VersionedInput} from '#web'
+import {field, type Input, type Option, toUntranslatedOptions, type VersionedInput} from '#web'
 import {buildFieldError, optionalChoice, requiredChoice, requiredIdentifierNumber} from '#web/fields'
 import {changeOrCorrectionOptions} from '../fields.ts'
 import {latestChangeCorrectionFields} from '../latest-change.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
+import {buildLevelOptions} from './level-options.ts'
 import {administrationLevels} from './position.ts'
 import {isLevelOfPositionType, levelRank, positionLevels, positionTypes} from './position-level.ts'
 
-const oneOf = <V extends string>(values: readonly V[], extras: {help?: true} = {}) =>
+const oneOf = <V extends string>(values: readonly V[], extras: {help?: true; options?: Option[]} = {}) =>
   field.custom(
     {kind: 'select', options: toUntranslatedOptions(values), optional: true, width: 'medium', ...extras},
     optionalChoice(values),
@@ -18,8 +19,8 @@ const positionFields = {
   number: field.withSchema(field.text(60, {width: 'medium'}), requiredIdentifierNumber(60)),
   title: field.text(255),
   positionType: oneOf(positionTypes, {help: true}),
-  levelLow: oneOf(positionLevels),
-  levelHigh: oneOf(positionLevels),
+  levelLow: oneOf(positionLevels, {options: buildLevelOptions('positionType')}),
+  levelHigh: oneOf(positionLevels, {options: buildLevelOptions('positionType')}),
   unitId: field.reference({help: true}),
   ministry: field.text(255),
   department: field.text(60, {help: true}),

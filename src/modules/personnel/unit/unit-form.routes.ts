@@ -109,10 +109,15 @@ type Loaded = {unit: Unit; units: Unit[]; directory: UnitDirectory}
 const view = 'personnel/unit/form'
 const pathOf = (id: string) => `${unitsPath}/${id}`
 
-/** Lists the province's open units in tree order, as options for a parent unit. Excludes `without` and its subunits. */
-function parentOptions(directory: UnitDirectory, provinceId: string, without: string | null = null) {
+/** Lists the province's open units in tree order, as options for a parent. Excludes `without` and what is below it in `trees`. */
+function parentOptions(
+  directory: UnitDirectory,
+  provinceId: string,
+  without: string | null = null,
+  trees: readonly ('belongs-to' | 'reports-to')[] = ['belongs-to'],
+) {
   const units = [...directory.values()]
-  const own = without === null ? new Set<string>() : collectUnitSubtree(units, without, 'belongs-to')
+  const own = new Set(without === null ? [] : trees.flatMap((tree) => [...collectUnitSubtree(units, without, tree)]))
   const open = units.filter((unit) => unit.provinceId === provinceId && unit.closedOn === null && !own.has(unit.id))
   return {options: open.map((unit) => ({value: unit.id, label: unit.label}))}
 }
@@ -223,8 +228,11 @@ function changeRoutes(router: Routes, deps: Deps): void {
     ...change('placing', 'move', (_, t) => [t('personnel.unit.moveFollows')]),
     fields: unitMoveFields,
     widgets({unit, directory}) {
-      const above = parentOptions(directory, unit.provinceId, unit.id)
-      return {parentId: above, reportsToId: above}
+      const {options} = parentOptions(directory, unit.provinceId, unit.id, ['reports-to'])
+      return {
+        parentId: parentOptions(directory, unit.provinceId, unit.id),
+        reportsToId: {options: options.filter(({value}) => unit.kind !== 'audit-unit' || value === unit.provinceId)},
+      }
     },
     values: ({unit: {parentId, reportsToId}}) => ({
       parentId,
@@ -243,7 +251,9 @@ function changeRoutes(router: Routes, deps: Deps): void {
       ]
     }),
     fields: {intoId: field.reference({label: 'personnel.unit.mergeInto'}), since: unitChangeDateField},
-    widgets: ({unit, directory}) => ({intoId: parentOptions(directory, unit.provinceId, unit.id)}),
+    widgets: ({unit, directory}) => ({
+      intoId: parentOptions(directory, unit.provinceId, unit.id, ['belongs-to', 'reports-to']),
+    }),
     run: (tx, {unit}, input, {version}) => mergeUnit(tx, unit.id, {...input, version}),
   })
   const closure = change('closure', 'close', (_, t) => [t('personnel.unit.closeFollows')])

@@ -1,9 +1,9 @@
 // Selects the assessors of an assessment, and grants their accounts access to that assessment for a limited period.
 
-import type {ReasonOnlyInput, Tx} from '#core'
+import type {Reader, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {findOpenAccountId, reconcileRecordGrants} from '#services/accounts'
-import {addMonths, addYears} from '#thai'
+import {addMonths, addYears, type Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
 import {isAssessmentCompleted, isAssessmentReportUnsubmitted, isSelfAssessment} from '../assessment/assessment.ts'
@@ -78,9 +78,7 @@ async function validateSelection(
     field: 'assessorId',
     message,
   }))
-  const activeSelections = (await listAssessmentSelections(tx.db, [assessment.id])).filter((part) =>
-    ['on', 'to-come'].includes(assessorSelectionState(part, tx.today)),
-  )
+  const activeSelections = await listActiveSelections(tx.db, assessment.id, tx.today)
   if (activeSelections.some(({assessorId}) => assessorId === assessor.id)) problems.push(wrong('assessorId', 'there'))
   if (role === 'lead' && activeSelections.some((part) => part.role === 'lead'))
     problems.push(wrong('role', 'leadThere'))
@@ -236,3 +234,9 @@ async function syncAssessorAccess(
   const over = {role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: assessmentId} as const
   await reconcileRecordGrants(tx, over, periods, {unitId, reason, accountId})
 }
+
+/** Lists the selections that are in force or have yet to begin. */
+export const listActiveSelections = async (db: Reader, assessmentId: string, today: Day) =>
+  (await listAssessmentSelections(db, [assessmentId])).filter((part) =>
+    ['on', 'to-come'].includes(assessorSelectionState(part, today)),
+  )

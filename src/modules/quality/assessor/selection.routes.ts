@@ -1,6 +1,7 @@
 import {type Action, can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {
+  buildTranslatedOptions,
   type Ctx,
   correctionForm,
   field,
@@ -37,6 +38,7 @@ import {
   assessorDeclarationDateCorrection,
   assessorSelectionWithdrawal,
   endAssessorSelection,
+  listActiveSelections,
   selectAssessor,
 } from './selection.actions.ts'
 import {
@@ -140,20 +142,29 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
     fields: assessorSelectionFields,
     // Lists the registered assessors as options. Each option's help text gives any reasons why that person is
     // ineligible, so that the user sees them before choosing.
-    async widgets({unitId, kind, onPaper}, t, ctx) {
+    async widgets({id, unitId, kind, onPaper}, t, ctx) {
+      const active = await listActiveSelections(db, id, clock.today())
       const rows = await registered(ctx, unitId)
       const ties = await loadAssessorConflicts(db, unitId, rows, clock.today())
       const options = rows.map((row) => {
         const obstacles = listAssessorIneligibilityReasons(kind, row, ties.get(row.id) ?? []).map(({key, values}) =>
           t(key, values),
         )
+        if (active.some(({assessorId}) => assessorId === row.id)) obstacles.push(t('assessor.problem.there'))
         return {
           value: row.id,
           label: `${row.name} · ${row.office}`,
+          disabled: obstacles.length > 0,
           help: obstacles.join(' ') || t('assessor.mayAssess'),
         }
       })
-      return {assessorId: {options}, accountName: onPaper ? {help: 'assessor.help.accountOnPaper', optional: true} : {}}
+      return {
+        ...(active.some(({role}) => role === 'lead') && {
+          role: {options: buildTranslatedOptions(['member'], 'assessor.role', t)},
+        }),
+        assessorId: {options},
+        accountName: onPaper ? {help: 'assessor.help.accountOnPaper', optional: true} : {},
+      }
     },
     values: () => ({role: 'member', fromDay: clock.today()}),
     run: (tx, {id}, input) => selectAssessor(tx, id, input),

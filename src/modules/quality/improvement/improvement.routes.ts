@@ -1,4 +1,4 @@
-import {type Action, can, type Deps} from '#core'
+import {type Action, can, type Deps, rowById} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {createHasAuditorsCheck} from '#modules/audit'
 import {type listFileViews, listFileViewsByRecord} from '#services/files'
@@ -235,11 +235,13 @@ async function readSourceNames(ctx: Ctx, {db}: Deps) {
   return new Map(rows.map((row) => [row.id, assessmentName(row, ctx.state.lang, translatorFor(ctx))]))
 }
 
-async function readDuplicateOptions(ctx: Ctx, deps: Deps, {id, unitId}: ImprovementActionTable) {
+async function readDuplicateOptions(ctx: Ctx, deps: Deps, {id, unitId, assessmentId}: ImprovementActionTable) {
+  // An action that was closed before the assessment began cannot be what its recommendation repeats.
+  const since = (await rowById(deps.db, 'qualityAssessment', assessmentId))?.startsOn ?? ''
   const sources = await readSourceNames(ctx, deps)
   const rows = await listVisibleImprovements(deps.db, ctx.state.caller.ability, ['open', 'done', 'closed'])
   return rows
-    .filter((row) => row.id !== id && row.unitId === unitId)
+    .filter((row) => row.id !== id && row.unitId === unitId && (row.closedOn ?? since) >= since)
     .sort((a, b) => Number(isImprovementActive(b)) - Number(isImprovementActive(a)))
     .map((row) => ({
       value: row.id,

@@ -1,7 +1,9 @@
 import {
+  type Ability,
   assertVersionUnchanged,
   type Deps,
   hasChangedFields,
+  type Reader,
   type ReasonOnlyInput,
   type RecordedEvent,
   type Tx,
@@ -61,8 +63,7 @@ export async function beginSalaryRound(
   stated = {postsDeclared: false, conductDeclared: false},
 ): Promise<string> {
   await lockProvince(tx.db, unitId)
-  const there = salaryRoundEntity.all(tx.db, tx.ability).where(({and}) => and({unitId, ...key}))
-  if (await there.executeTakeFirst()) throw invalidField('round', 'salaryRound.problem.begun')
+  if (await hasSalaryRound(tx.db, tx.ability, unitId, key)) throw invalidField('round', 'salaryRound.problem.begun')
   const {main, grades} = await loadAppraisalRoundsEndingOn(tx.db, unitId, key.staffKind, salaryRoundDates(key).to)
   const lateTimesLimit = main?.announcedOn ? main.lateLimit : null
   const isScreeningValid = roundDateOrder.check({...key, screenedOn: main?.screenedOn ?? null}, tx.today).length === 0
@@ -211,3 +212,8 @@ export const roundWithdrawal = salaryRoundEntity.withdrawal({
     await salaryRoundEntity.remove(tx, round, 'removed', {reason})
   },
 })
+
+export async function hasSalaryRound(db: Reader, ability: Ability, unitId: string, key: RoundKey): Promise<boolean> {
+  const rounds = salaryRoundEntity.all(db, ability).where(({and}) => and({unitId, ...key}))
+  return (await rounds.executeTakeFirst()) !== undefined
+}

@@ -34,6 +34,7 @@ import {readSalaryRound} from './read-round.ts'
 import {
   assertSalaryRoundOpen,
   beginSalaryRound,
+  hasSalaryRound,
   recordScreening,
   refreshLinesFromRecords,
   roundWithdrawal,
@@ -74,14 +75,17 @@ export function roundListRoutes(router: Routes, deps: Deps): void {
         : {location: `${salaryTablesPath}/new`, flash: {key: 'salaryTable.first'}},
     fields: {round: field.text(40, {kind: 'radios'}), ...statementFields},
     values: (_, ctx) => ({round: parseQueryParams(ctx).round}),
-    widgets: (_, t) => ({
-      round: {
-        options: listStartableSalaryRounds(deps.clock.today()).map((it) => ({
-          value: roundOptionValue(it),
-          label: roundName(it, t),
-        })),
-      },
-    }),
+    async widgets({id}, t, {state}) {
+      const options = await Array.fromAsync(listStartableSalaryRounds(deps.clock.today()), async (key) => ({
+        value: roundOptionValue(key),
+        label: roundName(key, t),
+        ...((await hasSalaryRound(deps.db, state.caller.ability, id, key)) && {
+          disabled: true,
+          help: t('salaryRound.problem.begun'),
+        }),
+      }))
+      return {round: {options}}
+    },
     async questions({id}, {round}) {
       const key = listStartableSalaryRounds(deps.clock.today()).find((each) => roundOptionValue(each) === round)
       return key && isEmployeeRound(key) ? listRatingSettingsToConfirm(deps, {...key, unitId: id}) : []

@@ -30,7 +30,7 @@ test('a serious case goes to the committee as a secret agenda item without names
   const {reported, meeting, secretary, members, officer, accused, deps} = await setUpSubcommitteeOffice(t)
   const {send: step, take, page, reference} = await reported()
   t.deepEqual(ours(await page()), ['sent-to-committee'])
-  t.deepEqual(listInvalidFields(await step('sent-to-committee', {to: 'ministry'})), ['words', 'to'])
+  t.deepEqual(listInvalidFields(await step('sent-to-committee', {to: 'ministry'})), ['to', 'words'])
   await take('sent-to-committee', covering)
   t.is(standing(await page())?.standing, 'offered')
   const offers = (await secretary.get('/meetings/offers')).text

@@ -201,7 +201,9 @@ function rangeOf(unit: 'days' | 'baht', bounds: readonly number[], at: number, t
 /** Lists a result's provenance: the ledger, its file, reconciliation and hashes, and who ran the test. */
 export function listResultProvenance({ledger, result}: LedgerWithResult, {lang, t}: Locale) {
   const sourceFact = (name: string, value: string | null, href: string | null = null) =>
-    fact(t(name.endsWith('Hash') ? `ledger.field.${name}` : `analysis.source.${name}`), value, {href})
+    fact(t(name.endsWith('Hash') ? `ledger.field.${name}` : `analysis.source.${name}`), value ?? t('layout.none'), {
+      href,
+    })
   return [
     sourceFact(
       'ledger',

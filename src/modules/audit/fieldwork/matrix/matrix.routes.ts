@@ -148,7 +148,12 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
       const labelOf = (row: MatrixRow) => [matrixRowLink(row, t).label, row.control].filter(Boolean).join(' – ')
       return {
         findingId: {options: standing.map((finding) => ({value: finding.id, label: findingLink(finding, t).label}))},
-        rowId: {options: file.matrix.map((row) => ({value: row.id, label: labelOf(row)}))},
+        rowId: {
+          options: file.matrix.map((row) => {
+            const unlinked = standing.flatMap(({id}) => (row.findingIds.includes(id) ? [] : id))
+            return {value: row.id, label: labelOf(row), onlyIf: {field: 'findingId', is: ['', ...unlinked]}}
+          }),
+        },
       }
     },
     values: (_, ctx) => parseQueryParams(ctx),

@@ -12,7 +12,7 @@ import {tickSheetRoutes} from '../../analytics/sampling/tick-sheet.routes.ts'
 import {buildNotesForSigner} from '../../signer-notes.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {crossReferencedRecordPath, formatCrossReferencedRecord} from './cross-reference.page.ts'
-import {type CrossReferencedRecord, listReferenceableRecords} from './cross-reference.store.ts'
+import {type CrossReferencedRecord, listCrossReferences, listReferenceableRecords} from './cross-reference.store.ts'
 import {workingPaperListCrumbs} from './paper-index.page.ts'
 import {listAllWorkingPapers} from './paper-list.store.ts'
 import {buildWorkingPaperIndexPrint, buildWorkingPaperPrint} from './paper-print.page.ts'
@@ -178,7 +178,9 @@ function crossReferenceRoutes(router: Routes, deps: Deps): void {
     fields: {toId: field.custom({kind: 'select', label: 'paper.link.to'}, anyText)},
     async widgets({engagement, end}, t, ctx) {
       const ends = await listReferenceableRecords(deps.db, ctx.state.caller.ability, engagement.id)
-      const others = ends.filter(({id, replaced}) => id !== end.id && !replaced)
+      const links = await listCrossReferences(deps.db, engagement.id, [end.id])
+      const taken = new Set([end.id, ...links.flatMap(({fromId, toId}) => [fromId, toId])])
+      const others = ends.filter(({id, replaced}) => !taken.has(id) && !replaced)
       return {toId: {options: others.map((each) => ({value: each.id, label: formatCrossReferencedRecord(each, t)}))}}
     },
     page: (_, t) => ({title: t('paper.link.add'), lead: t('paper.link.lead'), verb: t('paper.link.add')}),

@@ -4,6 +4,7 @@ import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personne
 import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {fullName} from '#thai'
 import {
+  buildTranslatedOptions,
   type Ctx,
   correctionForm,
   correctionReason,
@@ -49,7 +50,20 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     postTo: `${teamRoute}/members`,
     requireOpen: createHasAuditorsCheck(deps),
     fields: teamMemberFields,
-    widgets: async (row, t, ctx) => ({officialId: {options: await auditorOptions(ctx, deps, row, t)}}),
+    async widgets(row, t, ctx) {
+      const lasting = (await listTeamMemberships(deps.db, row.id)).filter(({toDay}) => toDay === null)
+      const options = (await auditorOptions(ctx, deps, row, t)).map((option) =>
+        lasting.some(({officialId}) => officialId === option.value)
+          ? {...option, disabled: true, help: t('team.problem.memberAlready')}
+          : {...option, disabled: option.isBarred},
+      )
+      return {
+        officialId: {options},
+        ...(lasting.some(({role}) => role === 'lead') && {
+          role: {options: buildTranslatedOptions(['member'], 'team.role', t)},
+        }),
+      }
+    },
     values: () => ({role: 'member', fromDay: clock.today()}),
     version: () => 0,
     run: (tx, {id}, input) => act.assignTeamMember(tx, id, input),

@@ -209,10 +209,9 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     fields: {auditorId: field.reference({kind: 'radios'}), reason: reasonField()},
     async widgets(tort, _, ctx) {
       const auditors = await visibleAuditors(deps.db, ctx.state.caller.ability)
-      const ofUnit = auditors.filter(({unitId}) => unitId === tort.of.unitId)
+      const ofUnit = auditors.filter(({id, unitId}) => unitId === tort.of.unitId && id !== tort.row?.auditorId)
       return {auditorId: {options: ofUnit.map((auditor) => ({value: auditor.id, label: fullName(auditor)}))}}
     },
-    values: ({row}) => ({auditorId: row?.auditorId}),
     version,
     page: (_, t) => ({verb: t('tort.form.submit')}),
     run: (tx, {finding}, input, {version}) => handOverTortCase(tx, finding.id, {...input, version}),

@@ -26,7 +26,12 @@ export const barPersonFromDocketForm = defineDocketPeopleForm({
   path: 'bars/new',
   by: 'assign',
   asks: async (at) => ({
-    ...(await buildPersonChoiceFields(at, ['hr-officer'], await listPotentialDocketReaders(at))),
+    ...(await buildPersonChoiceFields(
+      at,
+      ['hr-officer'],
+      await listPotentialDocketReaders(at),
+      (person) => !isBarredFromDocket(at, person),
+    )),
     why: ask.singleChoice(ask.translatedChoices('docket.why', ['named', 'kin', 'recused']), {
       label: 'docket.field.why',
     }),

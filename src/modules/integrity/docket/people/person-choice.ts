@@ -25,13 +25,14 @@ export async function buildPersonChoiceFields(
   at: DocketStepContext,
   roles: readonly Role[],
   others: readonly PersonReference[] = [],
+  isOffered = (_: PersonReference) => true,
 ) {
   const all = [...(await listAccountsWithRoles(at.db, roles, at.today)), ...others]
   const people = all.filter(
     (one, place) => one.accountId !== null && all.findIndex((each) => isSameDocketPerson(each, one)) === place,
   )
   const chosen = ask.optionalSingleChoice(
-    people.map(({accountId, name}) => ({value: accountId ?? '', label: name})),
+    people.filter(isOffered).map(({accountId, name}) => ({value: accountId ?? '', label: name})),
     {label: 'dockets.field.account'},
   )
   const personOf = (id: string | null): PersonReference | null => people.find(({accountId}) => accountId === id) ?? null

@@ -4,7 +4,8 @@ import {z} from 'zod'
 import type {Translate} from '#core'
 import {personTitles} from '#thai'
 import {buildTranslatedOptions, type Fields, field, toUntranslatedOptions} from '#web'
-import {isLevelOfPositionType, positionLevels, positionTypes} from '../../position/position-level.ts'
+import {buildLevelOptions, listTypesOfLevel} from '../../position/level-options.ts'
+import {positionTypes} from '../../position/position-level.ts'
 import {civilServant, personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
 import {sexes} from '../sex.ts'
@@ -45,9 +46,9 @@ export const officialContactFields = {
   email: rawField('email', {max: 255, width: 'medium', autocomplete: 'off', optional: true}),
 }
 
-const levels = positionLevels.map((level) => ({
-  value: level,
-  label: `${level} (${positionTypes.filter((type) => isLevelOfPositionType(level, type)).join(', ')})`,
+const levels = buildLevelOptions('positionType').map((option) => ({
+  ...option,
+  label: `${option.value} (${listTypesOfLevel(option.value).join(', ')})`,
 }))
 
 const ifCivilServant = {field: 'personnelType', is: [civilServant]}

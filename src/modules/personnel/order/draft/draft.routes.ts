@@ -31,12 +31,13 @@ export function orderDraftRoutes(router: Routes, deps: Deps): void {
       ...omitPaperFieldsIfDraftedInMukda(order),
       ...(!undoesAnotherOrder(order.kind) && {correctsOrderId: null}),
     }),
-    widgets: async ({unitId, correctsOrderId}, _, ctx) =>
+    widgets: async ({unitId, kind, correctsOrderId}, _, ctx) =>
       loadOrderHeadingWidgets(
         deps,
         unitId,
         ctx,
         await orders.one(deps.db, ctx.state.caller.ability, correctsOrderId ?? ''),
+        kind,
       ),
     merges: true,
     values: (order) => ({...toOrderHeadingFormValues(order), copyOriginal: 'yes'}),

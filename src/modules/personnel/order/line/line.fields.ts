@@ -9,6 +9,8 @@ import {
   optionalChoice,
   optionalIdentifierNumber,
 } from '#web/fields'
+import {civilServant} from '../../official/official.ts'
+import {buildLevelOptions} from '../../position/level-options.ts'
 import {isLevelOfPositionType, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {appointmentFactFields, resignationFactFields} from '../facts/facts.fields.ts'
 import {actionsNeedingPlace, historiesChangedByOrderAction, isCrossProvinceMove, type OrderAction} from '../order.ts'
@@ -66,8 +68,12 @@ export function validateNeededLineFields(action: OrderAction | null | undefined,
   ]
 }
 
-/** Hides the entry fields that do not apply to the order's action. */
-export function orderLineWidgets(action: OrderAction | null, units: readonly Option[]) {
+/** Hides the entry fields that do not apply to the order's action or, if it is known, to the entry's official. */
+export function orderLineWidgets(
+  action: OrderAction | null,
+  units: readonly Option[],
+  official?: {personnelType: string; positionType: string | null},
+) {
   const kinds = action === null ? [] : historiesChangedByOrderAction[action]
   const only = (isShown: boolean, ...names: (keyof typeof orderLineFields)[]) =>
     Object.fromEntries(isShown ? [] : names.map((name) => [name, null]))
@@ -76,6 +82,15 @@ export function orderLineWidgets(action: OrderAction | null, units: readonly Opt
     toUnitId: {options: units},
     ...only(isCrossProvinceMove(action), 'otherOffice'),
     ...(needed && {[needed]: {optional: false}}),
+    toPositionLevel: {
+      options: buildLevelOptions('toPositionType', official?.positionType),
+      optional: needed !== 'toPositionLevel',
+    },
+    ...only(
+      !official || official.personnelType === civilServant || action === 'promote',
+      'toPositionType',
+      'toPositionLevel',
+    ),
     ...only(
       kinds.includes('posting'),
       'toUnitId',

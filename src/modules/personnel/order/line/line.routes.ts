@@ -1,7 +1,7 @@
 // The pages to find officials for an order, add them, and change or remove their lines.
 
 import type {Deps, Translate, Tx} from '#core'
-import {orNotFound} from '#lib'
+import {once, orNotFound} from '#lib'
 import {loadDelegableMatters} from '#services/mandates'
 import {fullName} from '#thai'
 import {type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
@@ -15,13 +15,14 @@ import {parseGrantedAuthority, toMandateKind} from '../acting/acting.ts'
 import type {OrderCorrectionReason} from '../correction/correction.ts'
 import {emptyOrderComplianceAnswers, toYesNoFormValue} from '../facts/facts.fields.ts'
 import {orderCorrectionReason} from '../order.fields.ts'
-import {findLineInOrder, officialsByIds, resolveOrderAction} from '../order.store.ts'
+import {findLineInOrder, listOrderLines, officialsByIds, resolveOrderAction} from '../order.store.ts'
 import {type OrderAction, orderLinesPerPage, orderPath} from '../order.ts'
 import {orderForms, requireDraftOrder, requireEditableOrder} from '../order-forms.ts'
 import {buildRenewalOrderLine, parseRenewalDetails} from '../renewal/renewal.ts'
 import {listRetirementDateQuestions} from '../retirement-date.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {addOrderLine, changeOrderLine, removeOrderLine, validateActingLineInput} from './line.actions.ts'
+import {listUnrepeatableLines} from './line.copy.ts'
 import {
   allOrderLineFields,
   buildActingOrderLineFields,
@@ -155,14 +156,12 @@ async function loadLine(ctx: Ctx, deps: Deps, isNew: boolean) {
   const typed = ctx.query.q ?? body.q
   const q = typeof typed === 'string' ? typed.trim().slice(0, 100) : ''
   // Search for officials lazily and at most once, because the results are needed only when the form is displayed.
-  let search: ReturnType<typeof loadOrderLineOptions> | undefined
-  const found = () =>
-    (search ??= loadOrderLineOptions(
-      deps,
-      caller.ability,
-      q,
-      parseRequestedOfficialId(ctx.query.official ?? body.officialId),
-    ))
+  const found = once(async () => {
+    if (order.line) return loadOrderLineOptions(deps, caller.ability, '', order.line.officialId)
+    const id = parseRequestedOfficialId(ctx.query.official ?? body.officialId)
+    const lines = listUnrepeatableLines(order, await listOrderLines(deps.db, order.id))
+    return loadOrderLineOptions(deps, caller.ability, q, id, lines, form.does === 'promote')
+  })
   return {...order, ...form, q, found}
 }
 
@@ -182,10 +181,10 @@ export async function buildOrderLineFormWidgets(
   {does, matters, found}: OrderLineForm & Pick<Loaded, 'found'>,
   t: Translate,
 ) {
-  const {officials, units} = await found()
+  const {officials, units, sole} = await found()
   const officialId = {options: officials}
   if (does === 'renew') return {officialId}
-  if (!matters) return {officialId, ...orderLineWidgets(does, units)}
+  if (!matters) return {officialId, ...orderLineWidgets(does, units, sole)}
   const options = [...matters].map(([value, {label}]) => ({value, label: t(label)}))
   return {officialId, toUnitId: {options: units}, matters: {options}, agencies: {options: units}, consent: null}
 }

@@ -3,6 +3,7 @@
 import {type Ability, can, type Deps, type Reader, readInBatches} from '#core'
 import {type Day, fullName} from '#thai'
 import {searchCorrectableOfficials} from '../../official/list/list.read.ts'
+import {civilServant} from '../../official/official.ts'
 import {findVisibleOfficial} from '../../official/official-file.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftServiceStatus} from '../../official/official-status.ts'
@@ -19,15 +20,31 @@ export async function findOfficialForOrder(db: Reader, ability: Ability, id: str
 
 const maxSearchResults = 20
 
-/** The choices for a new line: officials found by part of a name, or the one with this id, and all open units. */
-export async function loadOrderLineOptions({db}: Deps, ability: Ability, q: string, id: string | null = null) {
+/**
+ * The choices for a new line: officials found by part of a name, or the one with this id, and all open units.
+ * @param lines the entries whose officials cannot be added again
+ * @param needsLevel whether the order applies only to civil servants
+ */
+export async function loadOrderLineOptions(
+  {db}: Deps,
+  ability: Ability,
+  q: string,
+  id: string | null = null,
+  lines: readonly OrderLineTable[] = [],
+  needsLevel = false,
+) {
   const directory = await unitDirectory(db)
   const named = id === null ? null : await findOfficialForOrder(db, ability, id)
-  const rows = named
+  const present = new Set(lines.map(({officialId}) => officialId))
+  const found = named
     ? [{...named, name: fullName(named)}]
-    : await searchCorrectableOfficials(db, ability, q, maxSearchResults)
+    : await searchCorrectableOfficials(db, ability, q, maxSearchResults + present.size)
+  const rows = found
+    .filter((row) => !present.has(row.id) && (!needsLevel || row.personnelType === civilServant))
+    .slice(0, maxSearchResults)
   return {
     q,
+    sole: rows.length === 1 ? rows[0] : undefined,
     officials: rows.map((row) => ({
       value: row.id,
       label: [row.name, row.positionTitle, directory.get(row.unitId)?.label].filter(Boolean).join(' · '),

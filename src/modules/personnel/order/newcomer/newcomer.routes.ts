@@ -4,7 +4,9 @@ import {type Ctx, type FormViewContext, formGroup, parseQueryParams, type Routes
 import {buildExistingFilesNotice} from '../../duplicate/namesake.ts'
 import {readOfficialForm} from '../../official/change/index.ts'
 import {hideUnusedConfirmationCheckbox, unusualValueConfirmationFields} from '../../official/unusual.ts'
+import {listTypesOfLevel} from '../../position/level-options.ts'
 import {positionPath} from '../../position/position.ts'
+import {positionLevels} from '../../position/position-level.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {findProvinceForDraftingOrders, resolveOrderAction} from '../order.store.ts'
 import {addNewcomerPath, appointNewcomerPath, orderPath, ordersPath} from '../order.ts'
@@ -24,7 +26,11 @@ export function newcomerRoutes(router: Routes, deps: Deps): void {
         .filter(Boolean)
         .join(' · '),
     }))
-    return {positionId: {options}}
+    const levels = positionLevels.map((level) => {
+      const fitting = posts.filter(({positionType}) => listTypesOfLevel(level).includes(positionType ?? ''))
+      return {value: level, label: level, onlyIf: {field: 'positionId', is: ['', ...fitting.map(({id}) => id)]}}
+    })
+    return {positionId: {options}, toPositionLevel: {options: levels}}
   }
   const checkPerson = (_: unknown, __: unknown, {state}: Ctx) =>
     readOfficialForm(state.body, deps.clock.today(), true).problems.filter(({field}) => field in newcomerPersonFields)

@@ -27,7 +27,7 @@ export async function listPositionsForNewcomer(db: Reader, ability: Ability, tod
       join.onRef('official.positionId', '=', 'position.id').on('official.status', '<>', leftServiceStatus),
     )
     .select(['position.id', 'position.number', 'position.title', 'position.kind', 'position.unitId'])
-    .select(['official.id as holderId', 'official.retiresOn'])
+    .select(['position.positionType', 'official.id as holderId', 'official.retiresOn'])
     .where('position.abolishedOn', 'is', null)
     .where('position.frozen', '=', 0)
     .where(visible(ability, 'read', 'Position', 'position'))

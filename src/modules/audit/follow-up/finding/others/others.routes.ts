@@ -194,9 +194,15 @@ async function loadOtherFindingOptions(
   const agencies = await agenciesById(db)
   const offered = await listAuditableAreasSince(db, ability, fiscalYearOf(clock.today()) - yearsBack)
   const chosen = await findVisibleAuditableArea(db, ability, row?.auditableId ?? null)
+  const byOffice = Map.groupBy(agencies.values(), ({officeId}) => officeId)
+  function listAgenciesOfSameOffice(id: string): string[] {
+    const agency = agencies.get(id)
+    return agency ? (byOffice.get(agency.officeId) ?? []).map((each) => each.id) : []
+  }
   const subjects = [...(chosen ? [chosen] : []), ...offered.filter(({id}) => id !== chosen?.id)].map((subject) => ({
     value: subject.id,
     label: `${subject.name} · ${agencies.get(subject.agencyId)?.name ?? ''} (${formatFiscalYear(subject.fiscalYear, ctx.state.lang, 'short')})`,
+    onlyIf: {field: 'agencyId', is: ['', ...listAgenciesOfSameOffice(subject.agencyId)]},
   }))
   // A letter of an earlier year can concern an office that has closed since. Such offices are listed last.
   const offices = [...agencies.values()]
