@@ -51,8 +51,14 @@ const longestNumber = (texts: readonly string[]): number =>
 /** The minimum column width, in letters, at which words that are split across lines remain readable. */
 const minReadableWidth = 4
 
-const longestNamePart = (names: readonly string[] = []): number =>
-  maxTextWidth(names.flatMap((name) => name.split(' ')))
+/** The width of a name in letters, with a margin, because a name that is a little too wide would break. */
+export const estimateNameWidth = (name: string): number =>
+  estimateTextWidthInLetters(name) * 1.05 + (name.match(/[ญฌฒณำ]/g)?.length ?? 0) / 2 + 0.5
+
+const longestName = (names: readonly string[] = []): number =>
+  names.reduce((most, name) => Math.max(most, estimateNameWidth(name)), 0)
+
+const longestNamePart = (names: readonly string[] = []): number => longestName(names.flatMap((name) => name.split(' ')))
 
 /** The width, in letters, that a table needs so that no number, first name or surname is broken. */
 export const calculateMinTableWidth = (columns: TableTexts['columns'], names: TableTexts['names'] = []): number =>
@@ -96,9 +102,12 @@ export function calculateColumnWidths(
     const unbroken = texts.map((text, row) =>
       figures[at] && row > 0 ? maxTextWidth(text.split('\n')) : longestWord(text),
     )
-    const least = unbroken.reduce((most, each) => Math.max(most, each), Math.max(number, maxTextWidth(names[at] ?? [])))
+    const least = unbroken.reduce((most, each) => Math.max(most, each), Math.max(number, longestName(names[at])))
     return {number: widthFor(number), least: widthFor(least), most: widthFor(Math.max(least, maxTextWidth(lines)))}
   })
+  // If there is no room for both, a broken name is better than a broken amount.
+  if (names.length > 0 && needs.reduce((sum, need) => sum + need.number, 0) > width)
+    return calculateColumnWidths({columns, figures}, width, letter, padding)
   const least = needs.reduce((sum, need) => sum + need.least, 0)
   const most = needs.reduce((sum, need) => sum + need.most, 0)
   const shares =

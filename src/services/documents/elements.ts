@@ -10,7 +10,6 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   div: [
     'paper-table',
     'sheet-wide',
-    'order-annex',
     'sheet-scroll',
     'sign-line',
     'sign-lines',
@@ -52,7 +51,7 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   dl: ['paper-facts'],
   dt: [],
   dd: [],
-  table: ['schedule-sheet', 'figures-sheet'],
+  table: ['schedule-sheet', 'figures-sheet', 'annex-sheet'],
   thead: [],
   tbody: [],
   tr: [],

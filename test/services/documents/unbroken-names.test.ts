@@ -29,7 +29,7 @@ test('in Word, a name has one line if its column has room, and otherwise breaks 
     const xml = await readWordXml(await buildWordFile(layOut('ผู้เบิก', `${first} ${surname}`, ...others), 'ก'))
     return xml.split('</w:p>').map((paragraph) => paragraph.replace(/<[^>]*>/g, ''))
   }
-  t.true((await listLines(2)).includes(`${first} ${surname}`))
+  t.true((await listLines(1)).includes(`${first} ${surname}`))
   const narrow = await listLines(6)
   t.true(narrow.includes(first) && narrow.includes(surname))
 })

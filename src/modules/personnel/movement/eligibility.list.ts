@@ -38,14 +38,14 @@ const tones = {eligible: 'good', undecided: 'attention', 'not-yet': 'neutral', '
 
 const buildColumns = ({ability, t}: ListRequest, directory: UnitDirectory): ListColumn<Row>[] => [
   {...nameColumn<Row>(t), text: fullName},
-  {name: 'positionTitle', label: t('roster.field.positionTitle'), value: (row) => row.positionTitle, under: 'name'},
+  {name: 'positionTitle', label: t('roster.field.positionTitle'), value: (row) => row.positionTitle, under: 'level'},
   {
     name: 'positionNumber',
     label: t('personnel.official.positionNumber'),
     value: (row) => row.positionNumber,
     sortOnly: true,
   },
-  agencyColumn<Row>(directory, (row) => row.unitId, t),
+  {...agencyColumn<Row>(directory, (row) => row.unitId, t), under: 'name'},
   unitColumn<Row>(directory, t, {name: 'unit', label: t('personnel.official.unit'), unitOf: (row) => row.unitId}),
   {
     name: 'level',
@@ -59,7 +59,6 @@ const buildColumns = ({ability, t}: ListRequest, directory: UnitDirectory): List
     label: t('roster.field.levelSince'),
     kind: 'day',
     value: (row) => row.levelSince,
-    under: 'level',
   },
   {name: 'nextLevel', label: t('eligibility.nextLevel'), value: nextLevelOf, order: rankedLevelNames, width: 'nowrap'},
   {name: 'eligibleFrom', label: t('eligibility.eligibleFrom'), kind: 'day', value: (row) => row.eligibleFrom},

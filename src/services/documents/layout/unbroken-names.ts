@@ -11,9 +11,9 @@ const titledName = new RegExp(
   'm',
 )
 
-/** In a column of names, a cell of a few words is a name whatever its title. */
-const shortCell = /^((?:[^\s]{1,30} ){1,3}[^\s]{1,35})$/
-const nameHeading = /^ชื่อ\W{0,3}(นาม)?สกุล$/
+/** In a column of names, a cell of a few words is a name whatever its title. The levels in an order's annex stay whole too. */
+const shortCell = /^((?:[^\s]{1,30} ){0,3}[^\s]{1,35})$/
+const nameHeading = /^(ชื่อ\W{0,3}(นาม)?สกุล|ระดับ(เดิม|ใหม่))$/
 
 /** A longer name may break at its spaces, because it would take too much of the table's width. */
 const maxUnbrokenLength = 40

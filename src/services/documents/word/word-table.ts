@@ -1,6 +1,11 @@
 // Lays out Word tables: with borders for data, or borderless to place elements side by side.
 import {AlignmentType} from 'docx'
-import {calculateColumnWidths, calculateMinTableWidth, estimateTextWidthInLetters} from '../column-widths.ts'
+import {
+  calculateColumnWidths,
+  calculateMinTableWidth,
+  estimateNameWidth,
+  estimateTextWidthInLetters,
+} from '../column-widths.ts'
 import {childElements, type DocumentElement, type DocumentNode, getNodeText, hasClass} from '../elements.ts'
 import {cmToTwips, fontSizes} from '../page-setup.ts'
 import {cellPadding, type WordBlock} from './word-flow.ts'
@@ -44,9 +49,9 @@ function breakLinesAroundNames(node: DocumentElement, letters: number): Document
     line = (line + cellText(child)).split('\n').at(-1) ?? ''
     if (typeof child === 'string') return [child]
     if (!hasClass(child, 'nowrap')) return [breakLinesAroundNames(child, letters)]
-    if (estimateTextWidthInLetters(line) <= letters) return [child]
+    if (estimateNameWidth(line) <= letters) return [child]
     const name = getNodeText(child)
-    const parts = estimateTextWidthInLetters(name) <= letters ? [name] : name.split(' ')
+    const parts = estimateNameWidth(name) <= letters ? [name] : name.split(' ')
     line = parts.at(-1) ?? ''
     return parts.flatMap((part, at) => (at > 0 || before ? [lineBreak, part] : [part]))
   })
@@ -72,7 +77,7 @@ export function toWordTable(node: DocumentElement, width: number, blocksOf: Bloc
   const names = columns.map((_, at) => rows.flatMap(({cells}) => listNames(cells[at])))
   const fitting =
     (width - columns.length * 2 * cellPadding) / calculateMinTableWidth(columns, names) / estimateLetterWidth(1)
-  const usual = hasClass(node, 'schedule-sheet') ? fontSizes.dense : fontSizes.table
+  const usual = hasClass(node, 'schedule-sheet') || hasClass(node, 'annex-sheet') ? fontSizes.dense : fontSizes.table
   const largest = hasClass(node, 'figures-sheet') ? fontSizes.figures : usual
   const size = Math.max(fontSizes.smallest, Math.min(largest, Math.floor(fitting)))
   const widths = calculateColumnWidths({columns, figures, names}, width, estimateLetterWidth(size), 2 * cellPadding)

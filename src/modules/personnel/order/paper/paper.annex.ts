@@ -15,7 +15,7 @@ export type OrderAnnexTable = Extract<DocumentBlock, {kind: 'table'}>
 export const annexColumnsMark = 'annexInColumns'
 
 /** Ends the heading of each column of pay. */
-export const payHeadingSuffix = ' (บาท)'
+export const payHeadingSuffix = '\n(บาท)'
 
 type Post = Partial<Record<'post' | 'number' | 'level' | 'pay', string | null | undefined>>
 
