@@ -1,5 +1,5 @@
 // The grid of risk scores. Typing a digit fills a cell and moves to the next, and a complete row is saved when it loses
-// focus. `grid.js` moves the focus and pastes.
+// focus. `grid.page.js` moves the focus and pastes.
 // Needs notice.js
 // Needs sought.js
 const grid = document.querySelector('form[data-scoring]')

@@ -60,7 +60,7 @@ export const searchRecordableOfficials = (db: Reader, ability: Ability, text: st
     .selectFrom('official')
     .select(['official.id', 'title', 'firstName', 'surname', 'positionNumber'])
     .where(visible(ability, 'record', 'OfficialLeave', 'official'))
-    .where(matchesCurrentOfficialText(buildNormalisedSearchText(text)))
+    .where(matchesCurrentOfficialText(text))
     .orderBy('sortKey')
     .limit(limit)
     .execute()

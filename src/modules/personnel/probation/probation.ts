@@ -1,7 +1,7 @@
 // Civil servants on probation (ทดลองปฏิบัติหน้าที่ราชการ): when each evaluation is due, and who is waiting for the
 // order with the result.
 
-import type {Deps} from '#core'
+import type {Deps, Reader} from '#core'
 import type {RuleParametersAndEvaluator} from '#core/rules'
 import {readSetting} from '#services/settings'
 import {addMonths, type Day} from '#thai'
@@ -39,7 +39,7 @@ export const readProbationFilter = (query: OfficialListParams): ProbationFilter 
  */
 export type ProbationDeadlineRules = {firstMonths: number; all: RuleParametersAndEvaluator}
 
-export function loadPersonnelRuleParameters(deps: Deps, ruleId: string): Promise<RuleParametersAndEvaluator> {
+export function loadPersonnelRuleParameters(deps: Omit<Deps, 'db'> & {db: Reader}, ruleId: string): Promise<RuleParametersAndEvaluator> {
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no module knows the law')
   return ask(deps, ruleId)

@@ -5,7 +5,7 @@ import {leaveKinds} from '../leave.ts'
 import {gridColumns, gridFields, listRowKeys, maxGridRows, readCellText, rowDetailFields} from './grid.fields.ts'
 import type {CheckedGrid, LeaveGridRow} from './grid.ts'
 
-/** The key of the empty row from which `grid.js` makes further rows. */
+/** The key of the empty row from which `grid.page.js` makes further rows. */
 const templateKey = '__row__'
 
 const inRow = (key: string, definition: FieldDefinition, t: Translate): FieldDefinition => ({

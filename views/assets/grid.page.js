@@ -1,5 +1,6 @@
 // Keyboard movement and pasting in a form whose rows have `data-grid-row`. Fields within `data-grid-skip` are no cells.
 // A grid with a `template[data-grid-max]` always ends in an empty row. A script moves the focus with the event `grid-move`.
+// Needs notice.js
 const rowSelector = '[data-grid-row]'
 const cellSelector = 'input:is([type="text"], :not([type])), textarea, select'
 const template = document.querySelector('template[data-grid-max]')
