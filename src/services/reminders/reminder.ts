@@ -8,7 +8,7 @@ export const reminderDays = 7
 
 export const firstRecentReminderDay = (today: Day): Day => addDays(today, 1 - reminderDays)
 
-export type ReminderContext = {deps: Deps; db: Reader; today: Day}
+type ReminderContext = {deps: Deps; db: Reader; today: Day}
 
 export type ReminderKind<Row extends {id: string} = {id: string}> = {
   /** Loads those of the records that this person may read and still has to act on. */

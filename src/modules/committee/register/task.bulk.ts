@@ -68,7 +68,7 @@ async function listConcernedItems({db, today}: BulkContext, {ownerOfficialId: of
   return listItemsConcerningOwner(db, {accountId: account?.accountId ?? null, officialId}, itemIds, today)
 }
 
-export const assignTasks = defineBulkAction<Row, typeof fields>({
+const assignTasks = defineBulkAction<Row, typeof fields>({
   ...onTasks,
   path: `${resolutionTasksPath}/selection/assignment`,
   messages: 'resolutions.bulk',
@@ -123,7 +123,7 @@ export const assignTasks = defineBulkAction<Row, typeof fields>({
   },
 })
 
-export const remindOfTasks = defineBulkAction<Row, Record<never, never>>({
+const remindOfTasks = defineBulkAction<Row, Record<never, never>>({
   ...onTasks,
   path: `${resolutionTasksPath}/selection/reminder`,
   messages: 'reminder.bulk',

@@ -28,7 +28,7 @@ const onResults = {
 
 const mayManage = ({deps, ability}: BulkContext, result: ResultRow) => canManageFollowUp(deps.modules, ability, result)
 
-export const assignResults = defineBulkAction<ResultRow, typeof assignmentFields>({
+const assignResults = defineBulkAction<ResultRow, typeof assignmentFields>({
   ...onResults,
   path: `${compliancePaths.results}/selection/assignment`,
   messages: 'resultFollowUp.bulk',
@@ -78,7 +78,7 @@ export const assignResults = defineBulkAction<ResultRow, typeof assignmentFields
   },
 })
 
-export const remindOfResults = defineBulkAction<ResultRow, Record<never, never>>({
+const remindOfResults = defineBulkAction<ResultRow, Record<never, never>>({
   ...onResults,
   path: `${compliancePaths.results}/selection/reminder`,
   messages: 'reminder.bulk',

@@ -12,7 +12,7 @@ export const keyingViews = ['toKey', 'keyed'] as const
 export type KeyingView = (typeof keyingViews)[number]
 
 /** An entry to retype. `line` is null if the entry was retyped earlier and must now be removed there. */
-export type LineToEnter = {
+type LineToEnter = {
   id: string
   officialId: string
   line: OrderLineTable | null

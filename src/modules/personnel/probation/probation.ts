@@ -39,7 +39,10 @@ export const readProbationFilter = (query: OfficialListParams): ProbationFilter 
  */
 export type ProbationDeadlineRules = {firstMonths: number; all: RuleParametersAndEvaluator}
 
-export function loadPersonnelRuleParameters(deps: Omit<Deps, 'db'> & {db: Reader}, ruleId: string): Promise<RuleParametersAndEvaluator> {
+export function loadPersonnelRuleParameters(
+  deps: Omit<Deps, 'db'> & {db: Reader},
+  ruleId: string,
+): Promise<RuleParametersAndEvaluator> {
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no module knows the law')
   return ask(deps, ruleId)

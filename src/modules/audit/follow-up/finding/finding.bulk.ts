@@ -65,7 +65,7 @@ async function loadOwnerChangeCheck(context: BulkContext, rows: readonly Row[]) 
   }
 }
 
-export const assignFindings = defineBulkAction<Row, typeof fields>({
+const assignFindings = defineBulkAction<Row, typeof fields>({
   ...onFindings,
   path: `${findingsPath}/selection/assignment`,
   messages: 'finding.bulk',
@@ -112,7 +112,7 @@ export const assignFindings = defineBulkAction<Row, typeof fields>({
 })
 
 /** A reminder is no follow-up of the finding, so it moves no deadline. The letters of a round are. */
-export const remindOfFindings = defineBulkAction<Row, Record<never, never>>({
+const remindOfFindings = defineBulkAction<Row, Record<never, never>>({
   ...onFindings,
   path: `${findingsPath}/selection/reminder`,
   messages: 'reminder.bulk',
