@@ -7,6 +7,7 @@ import {type Field, field, type Input} from '#web'
 import {loadCivilServantCareers} from '../../movement/eligibility.store.ts'
 import {createEligibilityFinder, promotionTimeRuleId} from '../../movement/eligibility.ts'
 import {onOfficials, type SelectedOfficial} from '../../official/official.bulk.ts'
+import {buildLevelOptions} from '../../position/level-options.ts'
 import {nextLevelOf} from '../../position/position-level.ts'
 import {loadPersonnelRuleParameters} from '../../probation/probation.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
@@ -111,7 +112,7 @@ export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof 
     return {
       ...(await buildHeadingWidgets(db, province.id, kinds, {personnelType: findSharedCategory(officials)}, t)),
       toUnitId: {options: open.map(({id, label}) => ({value: id, label}))},
-      toPositionLevel: {help: 'order.bulk.levelHelp'},
+      toPositionLevel: {help: 'order.bulk.levelHelp', options: buildLevelOptions('toPositionType')},
     }
   },
   async suggest(context, officials, {orderKind}) {
