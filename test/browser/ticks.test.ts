@@ -34,6 +34,26 @@ for (const width of [1366, 375])
     t.false(await bar.isVisible())
   })
 
+test('ticks survive searches, also one that finds nobody', async (t) => {
+  const page = await house().as('hr-head')
+  const names = await page.goto(staff).then(() => page.locator('.row-link').allInnerTexts())
+  await page.goto(`${staff}&q=zzz`)
+  for (const name of [names[5] ?? '', 'zzz', names[9] ?? '']) {
+    await page.locator('#q').fill(name)
+    await page.waitForURL((url) => url.searchParams.get('q') === name)
+    if (name !== 'zzz') await page.getByLabel(`เลือก ${name}`).check()
+  }
+  t.true(await page.getByLabel('เลือกทุกรายการในหน้านี้').isChecked())
+  t.regex(await page.locator('#ticks').innerText(), /เลือกแล้ว 2 · ไม่อยู่ในหน้านี้ 1/)
+  await page.locator('#ticks').getByRole('button', {name: 'ร่างคำสั่ง'}).click()
+  await page.waitForURL(/selection/)
+  const selected = await page.locator('#preview tbody th').allInnerTexts()
+  t.deepEqual(
+    selected.map((text) => text.split('\n')[0]),
+    [names[5], names[9]],
+  )
+})
+
 test('without JavaScript, a tick shows the bar, and all matching rows can be selected', async (t) => {
   const page = await house().as('hr-head', {scripts: 'aborted'})
   await page.goto(staff)

@@ -63,7 +63,8 @@ export async function applyBulkAction(tx: Tx, deps: Deps, action: BulkAction, re
   const plan = await planBulkAction(action, context, await loadSelectedRows(action, context, request.ids), request)
   const count = plan.outcomes.filter(isAccepted).length
   if (count === 0 || fingerprint(plan.outcomes) !== previewed) throw conflict('bulk.recordsChanged')
-  const location = await plan.write(tx)
+  // The preview has shown the action's questions as warnings, each beside its record.
+  const location = await plan.write({...tx, ask: undefined})
   return {
     location: typeof location === 'string' ? location : null,
     said: {key: `${action.messages}.said`, values: {count}},

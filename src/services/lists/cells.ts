@@ -57,6 +57,7 @@ export function buildPageCell<Row>(column: ListColumn<Row>, under: readonly List
     name: column.name,
     text: text ?? '–',
     isBlank: text === null,
+    isInapplicable: text === null && column.value(row) === notApplicable,
     isAbsent: data === null,
     tone: (data !== null && column.tone?.(row)) || null,
     href: (data !== null && column.href?.(row)) || null,

@@ -280,6 +280,8 @@ export async function buildListPage<Row>(view: ListView<Row>) {
         : null,
     ...buildRowsTable(view, rows, ticks !== null),
     ticks,
+    // A search that finds rows again does not load the page.
+    loadsTickAssets: ticks !== null || (rows.length === 0 && !summary && Boolean(source.ticks)),
     total,
     pager,
     printedRows: isPartial

@@ -46,8 +46,8 @@ test('the preview writes nothing, and the confirmation writes the accepted rows 
   t.false(opened.canConfirm)
   t.regex(opened.text, /ไม่พบ 1 รายการ/)
   const previewed = await opened.preview(promotion)
-  t.regex(previewed.text, /จะบันทึก 2 รายการ.*อีก 1 รายการจะไม่ถูกบันทึก/)
-  t.regex(previewed.rows[1] ?? '', /สมปอง.*ไม่บันทึก:/)
+  t.regex(previewed.text, /จะดำเนินการ 2 รายการ.*อีก 1 รายการจะถูกข้าม/)
+  t.regex(previewed.rows[1] ?? '', /สมปอง.*ไม่ดำเนินการ:/)
   t.deepEqual(
     previewed.rows.map((row) => row.includes('ไม่ครบเวลาขั้นต่ำ')),
     [true, false, false],
@@ -77,7 +77,7 @@ test('nothing is saved without a preview of the same values, ticks and records',
   }
   await inForce({kind: 'resign'})
   const stale = await previewed.confirm()
-  t.regex(stale.text, /เปลี่ยนไปหลังการตรวจสอบ.*จะบันทึก 1 รายการ/)
+  t.regex(stale.text, /เปลี่ยนไปหลังการตรวจสอบ.*จะดำเนินการ 1 รายการ/)
   t.is((await listLines()).length, 1)
   t.is((await stale.confirm()).status, 303)
   t.is((await listLines()).length, 2)
@@ -146,7 +146,7 @@ test('a large selection is written by a job, which writes nothing if a record ha
   })
   const opened = await openBulkAction(hr, action, {list: staff})
   const previewed = await opened.preview(promotion)
-  t.regex(previewed.rows[0] ?? '', /สมปอง.*ไม่บันทึก:/)
+  t.regex(previewed.rows[0] ?? '', /สมปอง.*ไม่ดำเนินการ:/)
   const first = await previewed.confirm()
   const second = await (await opened.preview(promotion)).confirm()
   t.deepEqual(await listLines(), [])

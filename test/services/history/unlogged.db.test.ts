@@ -40,7 +40,8 @@ const untold: Reasons = {
     'officialLeave.approvedHalves officialLeaveTotal.leaveHalves officialLeaveTotal.unexcusedHalves ' +
     'officialLeaveTotal.vacationLeftHalves',
   'says which result a follow-up is about, and from when':
-    'resultFollowUp.subject resultFollowUp.ruleId resultFollowUp.fact resultException.ruleTitle resultException.recordLabel',
+    'resultFollowUp.subject resultFollowUp.ruleId resultFollowUp.fact resultFollowUp.assignedAfter ' +
+    'resultException.ruleTitle resultException.recordLabel',
   'follows from the rule, repeats the form, or names a job':
     'ruleChange.keeper ruleChange.typed ruleChange.impactJobId',
   'repeats its event as a sentence for the overseers': 'alert.message',

@@ -120,7 +120,7 @@ for (const module of modulesWithLists) {
       // Opening a page can add a row to the audit trail, and so to its list.
       if (path === '/trail') continue
       const items = await readItems(client, path)
-      const cellsOf = (rows: Item[]) => rows.map(({cells}) => cells)
+      const cellsOf = (rows: Item[]) => rows.map(({cells}) => cells.map((cell) => ({...cell, tick: null})))
       t.deepEqual(cellsOf((await readPage(client, page.print)).items), cellsOf(items), page.print)
       if (!page.export) continue
       const events = deps.db.selectFrom('event').select(['id', 'type']).where('type', 'like', '%exported').orderBy('id')

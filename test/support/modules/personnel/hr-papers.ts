@@ -43,12 +43,11 @@ export async function setUpHrOfficeForPaperEntry(t: ExecutionContext, {untied = 
     await post(`${path}/lines`, {officialId, toSalary: '26000'})
     return path
   }
-  const leave = (more: Fields, {officialId} = clerk) =>
-    send(
-      `${officialLeavePath(officialId)}/paper`,
-      {kind: 'personal', from: '18/1/2570', decidedOn: '14/1/2570', ...more},
-      [],
-    )
+  function leave(more: Fields, {officialId} = clerk) {
+    const typed = {kind: 'personal', from: '18/1/2570', decidedOn: '14/1/2570', ...more}
+    // The form proposes its approver for the values in its address, where the page's script puts them.
+    return send(`${officialLeavePath(officialId)}/paper?${new URLSearchParams(typed)}`, typed, [])
+  }
   async function agreement(more: Fields = {}) {
     const path = await post('/agreements', {kind: 'governor.agency', fiscalYear: '2570', unitId: treasury, ...more})
     for (const each of agreementIndicatorInputs) await post(`${path}/indicators`, each)

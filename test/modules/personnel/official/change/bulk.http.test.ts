@@ -60,7 +60,7 @@ test('the preview shows old and new, and leaves out one’s own file and a file 
   const third = await insertOfficialFromForm(deps, 3, treasury, {education: 'ปริญญาโท'})
   const self = await as({roles: ['hr-officer'], officialId: first.id})
   const page = await preview({field: 'education', text: 'ปริญญาโท'}, [first.id, second.id, third.id], self)
-  t.regex(page.rows[0] ?? '', /ไม่บันทึก:/)
+  t.regex(page.rows[0] ?? '', /ไม่ดำเนินการ:/)
   t.regex(page.rows[1] ?? '', /ปริญญาตรี → ปริญญาโท/)
   t.regex(page.rows[2] ?? '', /มีค่านี้อยู่แล้ว/)
   await page.confirm()
@@ -86,7 +86,7 @@ test('a value that an order set is refused, and an unusual salary is a warning',
   await inForce({}, {toSalary: '26,000'})
   const amounts = {[`salary-${first.id}`]: '26,100', [`salary-${second.id}`]: '35,000'}
   const page = await preview({field: 'salary', manner: 'correction', ...amounts})
-  t.regex(page.rows[0] ?? '', /ไม่บันทึก:.*77/)
+  t.regex(page.rows[0] ?? '', /ไม่ดำเนินการ:.*77/)
   t.regex(page.text, /มีข้อสังเกต 1 รายการ/)
   await page.confirm()
   t.like([await file(first.id), await file(second.id)], [{salary: 2_600_000}, {salary: 3_500_000}])
@@ -110,7 +110,7 @@ test('of two officials who are given one position, only the first gets it', asyn
   t.regex(page.rows[1] ?? '', /ผู้ครองได้คนเดียว/)
   t.is((await page.confirm()).status, 303)
   t.truthy((await file(first.id))?.positionId)
-  t.regex((await preview(typed)).rows[1] ?? '', /ไม่บันทึก:.*สมชาย/)
+  t.regex((await preview(typed)).rows[1] ?? '', /ไม่ดำเนินการ:.*สมชาย/)
   const renamed = await preview({field: 'positionTitle', text: 'นิติกร', manner: 'correction'})
   t.regex(renamed.rows[0] ?? '', /77.*ว่าง/)
 })
@@ -133,7 +133,7 @@ test('a change of affiliation adds an entry with the other values, and a correct
   const entry = {department: 'กรมบัญชีกลาง', payer: 'คลังเขต', validFrom: '1/10/2568'}
   t.is((await hr.post(`/personnel/officials/${first.id}/entries/belonging`, entry)).status, 303)
   const change = {field: 'payer', text: 'คลังจังหวัด', manner: 'change'}
-  t.regex((await preview({...change, since: '1/10/2567'})).rows[0] ?? '', /ไม่บันทึก:/)
+  t.regex((await preview({...change, since: '1/10/2567'})).rows[0] ?? '', /ไม่ดำเนินการ:/)
   await (await preview({...change, since: '1/10/2569'})).confirm()
   await (await preview({field: 'registerKeeper', text: 'จังหวัด', manner: 'correction'})).confirm()
   const rows = await deps.db

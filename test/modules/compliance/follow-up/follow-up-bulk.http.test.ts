@@ -38,7 +38,7 @@ test('ticked results are assigned to a person who may read them, and an open ass
   t.false((await opened.preview({assigneeId: auditor.accountId})).canConfirm)
   const ownOnly = await opened.preview({assigneeId: accused.accountId})
   t.deepEqual(
-    ownOnly.rows.map((row) => row.includes('ไม่บันทึก:')),
+    ownOnly.rows.map((row) => row.includes('ไม่ดำเนินการ:')),
     [false, true],
   )
 

@@ -11,7 +11,7 @@ const assign = `${list}/selection/assignment`
 const remind = `${list}/selection/reminder`
 const owner = 'หัวหน้าฝ่ายพัสดุ'
 const idOf = (path: string) => path.split('/').at(-1) ?? ''
-const listRefused = ({rows}: {rows: string[]}) => rows.map((row) => row.includes('ไม่บันทึก:'))
+const listRefused = ({rows}: {rows: string[]}) => rows.map((row) => row.includes('ไม่ดำเนินการ:'))
 
 test('assigning changes a draft and an outside finding, and only proposes an amendment of an issued finding', async (t) => {
   const {deps, auditor, head, agency, issued, add, staff, engagementId} = await setUpAuditedAgency(t)

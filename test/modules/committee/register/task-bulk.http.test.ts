@@ -37,7 +37,7 @@ test('ticked tasks go to one owner, except a completed task and a task that the 
   const previewed = await opened.preview({who: treasuryOfficeName, reason})
   t.regex(previewed.rows[0] ?? '', new RegExp(`${outsider} → ${treasuryOfficeName}`))
   t.deepEqual(
-    previewed.rows.map((row) => row.includes('ไม่บันทึก:')),
+    previewed.rows.map((row) => row.includes('ไม่ดำเนินการ:')),
     [false, true, true, true],
   )
   t.false(await isLinkedFromTodayPage(head, moved))
@@ -68,7 +68,7 @@ test('a secret task is reminded only to the head of its unit, without its text',
   await deps.db.updateTable('agendaItem').set({secrecy: 'secret'}).where('id', '=', idOf(item)).execute()
   const previewed = await openBulkAction(secretary, remind, tasks)
   t.notRegex(previewed.text, /นายประสาน|สำรวจครุภัณฑ์/)
-  t.regex(previewed.rows[1] ?? '', /ไม่บันทึก: ไม่มีผู้รับผิดชอบที่มีบัญชี/)
+  t.regex(previewed.rows[1] ?? '', /ไม่ดำเนินการ: ไม่มีผู้รับผิดชอบที่มีบัญชี/)
   t.is((await previewed.confirm()).status, 303)
   t.true((await listTodayRows(head)).some(({href}) => href === '/reminders'))
   t.false((await listTodayRows(contact)).some(({href}) => href === '/reminders'))
