@@ -68,6 +68,7 @@ export async function buildBulkActionPage(
     heading: t('bulk.selected', {count: rows.length}),
     items,
     rowFieldLabels: items[0]?.fields.map(({label}) => label) ?? [],
+    hasInputs: form.list.length > 0,
     hasOutcomes: outcomes.length > 0,
     preview: summarise(selection, outcomes, refusals),
     tableClass: isWhole ? 'has-ticks' : null,

@@ -49,6 +49,7 @@ export const keyingList = defineList<Row>({
         },
         {name: 'effectiveOn', label: t('liaison.keying.effectiveOn'), kind: 'day', value: (row) => row.effectiveOn},
       ],
+      shown: ['subject', 'number', 'kind', 'effectiveOn'],
       ...pageByOffset(async (offset, limit) => withKinds(db, await readRows(offset, limit))),
       href: ({id}) => `${orderExternalEntryPath(id)}?view=${view}`,
       isSecretRow: ({secret}) => secret === 1,

@@ -2,8 +2,9 @@
 import {can, canSome, type Translate} from '#core'
 import {forbidden, type Message, newId, pluckIds} from '#lib'
 import {type BulkContext, defineBulkAction} from '#services/lists'
-import type {Day} from '#thai'
+import {addDays, type Day} from '#thai'
 import {type Field, field, type Input} from '#web'
+import {loadContractEntries} from '../../entry/entry.store.ts'
 import {loadCivilServantCareers} from '../../movement/eligibility.store.ts'
 import {createEligibilityFinder, promotionTimeRuleId} from '../../movement/eligibility.ts'
 import {onOfficials, type SelectedOfficial} from '../../official/official.bulk.ts'
@@ -87,6 +88,14 @@ async function findEarlyPromotions({deps, db, today}: BulkContext, day: Day): Pr
   return new Set(pluckIds(careers.filter((career) => findEligibility(career)?.state === 'not-yet')))
 }
 
+/** Lists the day on which an order of this kind is due for each official, if the file says so. */
+async function listDueDates({db}: BulkContext, kind: OrderAction, officials: readonly SelectedOfficial[]) {
+  if (kind === 'retire') return officials.map(({retiresOn}) => retiresOn)
+  if (kind !== 'renew') return []
+  const contracts = await loadContractEntries(db, pluckIds(officials))
+  return officials.map(({id}) => contracts.get(id)?.at(-1)?.validTo).map((last) => last && addDays(last, 1))
+}
+
 function findSharedCategory(officials: readonly SelectedOfficial[]): string | undefined {
   const [only, another] = new Set(officials.map(({personnelType}) => personnelType))
   return another ? undefined : only
@@ -112,6 +121,7 @@ export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof 
     return {
       ...(await buildHeadingWidgets(db, province.id, kinds, {personnelType: findSharedCategory(officials)}, t)),
       toUnitId: {options: open.map(({id, label}) => ({value: id, label}))},
+      untilOn: {optional: false, help: 'order.bulk.untilHelp'},
       toPositionLevel: {help: 'order.bulk.levelHelp', options: buildLevelOptions('toPositionType')},
     }
   },
@@ -120,8 +130,8 @@ export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof 
     if (!kind) return {}
     const about = {kind, personnelType: findSharedCategory(officials)}
     const {subject, cites} = await proposeOrderHeading(context.db, (await requireProvince(context)).id, about)
-    const [day, ...otherDays] = new Set(officials.map(({retiresOn}) => retiresOn))
-    return {kind, subject, cites, effectiveOn: kind === 'retire' && otherDays.length === 0 ? day : undefined}
+    const [day, ...otherDays] = new Set(await listDueDates(context, kind, officials))
+    return {kind, subject, cites, effectiveOn: otherDays.length === 0 ? day : undefined}
   },
   check: ({kind, ...input}) => [
     ...validateLineTypeAndLevel(pickFieldsOfKind(kind, input)),
@@ -134,10 +144,22 @@ export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof 
     const {db, ability, t} = context
     const {kind} = input
     const province = await requireProvince(context)
-    const heading = {kind, ...pickOrderHeadingValues({...input, subject: input.subject ?? '', correctsOrderId: null})}
+    const about = {kind, personnelType: findSharedCategory(officials)}
+    const cites = input.cites ?? (await proposeOrderHeading(db, province.id, about)).cites
+    const heading = {
+      ...about,
+      ...pickOrderHeadingValues({...input, subject: input.subject ?? '', correctsOrderId: null}),
+    }
     const unsaved = {id: newId(), unitId: province.id, origin: 'own', state: 'draft', issued: 0, secret: 0}
     const absent = {salaryRoundId: null, correctsOrderId: null, appliedAt: null}
-    const order = {kind, subject: heading.subject, effectiveOn: input.effectiveOn, ...unsaved, ...absent} as OrderTable
+    const order = {
+      kind,
+      cites,
+      subject: heading.subject,
+      effectiveOn: input.effectiveOn,
+      ...unsaved,
+      ...absent,
+    } as OrderTable
     const inputs = officials.map((row) => buildLineInput(kind, row, {...input, ...rowInputOf(row.id)}))
     const planned = await planOrderLines(context, order, [], inputs)
     const pending = await findPendingOrdersByOfficial(db, ability, pluckIds(officials), [kind])

@@ -11,7 +11,7 @@ import {
 } from '#web/fields'
 import {civilServant} from '../../official/official.ts'
 import {buildLevelOptions} from '../../position/level-options.ts'
-import {isLevelOfPositionType, positionLevels, positionTypes} from '../../position/position-level.ts'
+import {isLevelOfPositionType, nextLevelOf, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {appointmentFactFields, resignationFactFields} from '../facts/facts.fields.ts'
 import {actionsNeedingPlace, historiesChangedByOrderAction, isCrossProvinceMove, type OrderAction} from '../order.ts'
 
@@ -72,7 +72,7 @@ export function validateNeededLineFields(action: OrderAction | null | undefined,
 export function orderLineWidgets(
   action: OrderAction | null,
   units: readonly Option[],
-  official?: {personnelType: string; positionType: string | null},
+  official?: {personnelType: string} & Parameters<typeof nextLevelOf>[0],
 ) {
   const kinds = action === null ? [] : historiesChangedByOrderAction[action]
   const only = (isShown: boolean, ...names: (keyof typeof orderLineFields)[]) =>
@@ -85,6 +85,7 @@ export function orderLineWidgets(
     toPositionLevel: {
       options: buildLevelOptions('toPositionType', official?.positionType),
       optional: needed !== 'toPositionLevel',
+      initial: (action === 'promote' && official && nextLevelOf(official)) || undefined,
     },
     ...only(
       !official || official.personnelType === civilServant || action === 'promote',

@@ -2,7 +2,10 @@
 
 import type {Reader, Translate} from '#core'
 import {invalid, type Message, pluckIds} from '#lib'
+import {addDays} from '#thai'
 import {findExpectedLeaverIds} from '../../departure/departure.store.ts'
+import {loadContractEntries} from '../../entry/entry.store.ts'
+import {civilServant} from '../../official/official.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftServiceStatus} from '../../official/official-status.ts'
 import {loadOverseers} from '../../official/overseer.store.ts'
@@ -75,6 +78,9 @@ export const formatOrderLineWarning = ({messages}: OrderLineWarning, t: Translat
  */
 const penaltySubjectPattern = /ลงโทษ|(ตัด|ลด)เงินเดือน/
 
+/** Matches an authority that rests on the Civil Service Act or a rule of its commission, and names no other staff. */
+const civilServiceLawPattern = /^(?!.*(?:พนักงาน|ลูกจ้าง)).*(?:ระเบียบข้าราชการพลเรือน|กฎ ก\.พ\.)/s
+
 /**
  * Lists warnings about the lines of a personnel order, such as an unusual value or a drop in pay. Some of these
  * situations are often legitimate, so they appear here although the line's form did not ask the user to confirm them.
@@ -84,6 +90,12 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
   const sharing = await findSharedPositionNumbers(db, changes, order.effectiveOn)
   const {atStake} = await loadOverseers(db, order.effectiveOn)
   const later = await loadSalariesFromDate(db, lines, order.effectiveOn)
+  const contracts = await loadContractEntries(
+    db,
+    lines.flatMap(({action, officialId}) => (action === 'renew' ? officialId : [])),
+  )
+  const isPending = order.origin === 'own' && order.appliedAt === null && order.salaryRoundId === null
+  const citesCivilServiceLaw = isPending && civilServiceLawPattern.test(order.cites ?? '')
   const mayPayLess = undoesAnotherOrder(order.kind) || penaltySubjectPattern.test(order.subject)
   return changes.flatMap(({line, before, after}): OrderLineWarning[] => {
     const messages = findUnusualOfficialValues(before, after, order.effectiveOn).map(({message}) => message)
@@ -99,6 +111,13 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
     )
       messages.push({key: 'order.wasElsewhere'})
     messages.push(...checkRetirementDate(line.action, order.effectiveOn, before.retiresOn))
+    const ended = contracts
+      .get(line.officialId)
+      ?.findLast(({validFrom}) => (validFrom ?? '') < order.effectiveOn)?.validTo
+    if (isPending && ended && addDays(ended, 1) < order.effectiveOn)
+      messages.push({key: 'order.contractGap', values: {day: ended}})
+    if (citesCivilServiceLaw && before.personnelType !== civilServant)
+      messages.push({key: 'order.notCivilServant', values: {kind: before.personnelType}})
     const role = atStake(before, after)
     if (role) messages.push({key: 'official.overseer.follows', values: {role}})
     if (sharing.has(line))
