@@ -9,7 +9,7 @@ import {buildFindingEditionView} from '../finding/edition/edition.page.ts'
 import {displayedFindingParts} from '../finding/finding.ts'
 import {type FollowUpFindingRow, omitWithdrawnFollowUpSteps} from '../finding/follow-up/follow-up.store.ts'
 import {isCorrectiveActionUnderWay, isFindingInFollowUp, isGovernorOrderEntry} from '../finding/follow-up/follow-up.ts'
-import {externalReplyDueOn} from '../finding/others/others.ts'
+import {agencyResponseDueOn, externalReplyDueOn} from '../finding/others/others.ts'
 import {buildReceiptsCard} from '../finding/receipt/receipt.page.ts'
 import type {
   FindingEditionTable,
@@ -115,7 +115,7 @@ export function agencyFindingPage(read: AgencyFindingPageData, reader: PageViewe
   const state = agencyFindingState(finding, waiting)
   const percent = agencyProgressPercent(finding)
   const answers = mayAnswer && canSubmitFindingResponse(finding, confirmed !== null)
-  const dueOn = finding.state === 'issued' || waiting ? (finding.responseDueOn ?? finding.dueOn) : finding.dueOn
+  const dueOn = finding.state === 'issued' || waiting ? agencyResponseDueOn(finding) : finding.dueOn
   const daysLate = findingStateHasAgencyDeadline(state) && dueOn !== null ? daysBetween(dueOn, reader.today) : 0
   return {
     title: finding.title,

@@ -48,7 +48,8 @@ function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}:
   const state = agencyFindingState(row, waiting)
   const open = findingStateHasAgencyDeadline(state)
   const percent = agencyProgressPercent(row)
-  const isResponseDue = row.responseDueOn !== null && (row.state === 'issued' || waiting !== null)
+  const hasResponseDate = row.responseDueOn !== null || row.nextDueOn !== row.dueOn
+  const isResponseDue = hasResponseDate && (row.state === 'issued' || waiting !== null)
   const left = open && row.nextDueOn !== null ? daysBetween(today, row.nextDueOn) : null
   return {
     id: row.id,

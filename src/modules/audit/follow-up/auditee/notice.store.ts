@@ -12,6 +12,7 @@ import {latestResponseSubquery} from '../finding/answer/answer.store.ts'
 import {calculateFindingBalance} from '../finding/balance.ts'
 import {buildFindingDebtColumns, listEngagementFindings} from '../finding/finding.store.ts'
 import {openFindingStates} from '../finding/follow-up/follow-up.ts'
+import {agencyResponseDueOnSql} from '../finding/others/others.ts'
 
 /**
  * Builds the query for audits as an agency sees them, with one row for each agency that has received a letter. It selects
@@ -91,7 +92,7 @@ export async function findVisibleAuditNotice(
  * corrective action.
  */
 const nextDueOn = sql<Day | null>`case when ${sql.ref('finding.state')} = 'issued' or ${sql.ref('waiting.id')} is not null
-  then coalesce(${sql.ref('finding.answerDueOn')}, ${sql.ref('engagement.responseDueOn')}, ${sql.ref('finding.dueOn')}) else ${sql.ref('finding.dueOn')} end`
+  then ${sql.raw(agencyResponseDueOnSql)} else ${sql.ref('finding.dueOn')} end`
 
 /**
  * Builds the query for findings as the agency sees them, each with any response that awaits its head's confirmation.
@@ -114,6 +115,7 @@ const findings = (db: Reader, rows: SqlCondition) =>
       'finding.source',
       'finding.state',
       'finding.issuedOn',
+      'finding.dueOn',
       'finding.edition',
       'finding.percent',
       'finding.doneAwaitsHeadOn',

@@ -84,3 +84,20 @@ test('an agency’s staff get one reminder for all their findings, until the fin
   await deps.db.updateTable('reminder').set({sentOn: '2027-01-08'}).execute()
   t.deepEqual(await listReminders(head), [])
 })
+
+test('an agency must respond to an outside finding by the date of the reply that the auditors see', async (t) => {
+  const {auditor, head, agency} = await setUpAuditedAgency(t)
+  for (const [replyDueOn, dueOn, when] of [
+    ['4/1/2570', '2027-01-04', /11 วัน/],
+    ['', '2027-01-20', /5 วัน|20 ม\.ค\./],
+    ['1/2/2570', '2027-01-20', /5 วัน|20 ม\.ค\./],
+  ] as const) {
+    const input = externalFindingInput(agency, {replyDueOn, dueOn: '20/1/2570', title: `ข้อ ${replyDueOn}`.trim()})
+    const id = idOf(await postAndAssertAccepted(t, auditor, `${list}/others`, input))
+    await (await openBulkAction(auditor.client, remind, [id])).confirm()
+    const isOwn = ({href}: {href: string}) => href.includes(id)
+    t.like((await readPageJson(head, '/reminders')).items.find(isOwn), {dueOn})
+    t.regex((await listTodayRows(head.client)).find(isOwn)?.when ?? '', when)
+    t.like((await readPageJson(head, '/audits')).findings.find(isOwn), {dueOn})
+  }
+})

@@ -5,6 +5,7 @@ import type {Problem} from '#lib'
 import {type Day, daysBetween} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {findingsPath} from '../finding.ts'
+import {earliestKnownDate} from '../follow-up/follow-up.ts'
 import type {ExternalAuditorReplyTable, FindingTable} from '../tables.ts'
 
 export const externalFindingsPath = `${findingsPath}/others`
@@ -40,6 +41,18 @@ export const externalReplyDueOn = (row: ReplyColumns): Day | null =>
 /** The SQL condition that `externalReplyDueOn` returns a date. */
 export const externalReplyOwedSql =
   "finding.reply_due_on > '' and (finding.state <> 'closed' or finding.source <> 'auditor-general')"
+
+/**
+ * Returns the due date of the agency's response. A finding of another body has no such date of its own. The response is
+ * then due with the reply that is owed to that body, which depends on it, and at the latest with the corrective action.
+ */
+export const agencyResponseDueOn = (row: ReplyColumns & {responseDueOn: Day | null; dueOn: Day | null}): Day | null =>
+  row.responseDueOn ?? earliestKnownDate(externalReplyDueOn(row), row.dueOn)
+
+/** `agencyResponseDueOn` in SQL, for sorting. */
+export const agencyResponseDueOnSql = `coalesce(finding.answer_due_on, engagement.response_due_on,
+  case when ${externalReplyOwedSql} and (finding.due_on is null or finding.reply_due_on < finding.due_on)
+  then finding.reply_due_on else finding.due_on end)`
 
 type ReplyDays = {sentOn?: Day; nextDueOn?: Day | null}
 

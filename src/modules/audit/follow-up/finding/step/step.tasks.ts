@@ -49,7 +49,7 @@ function toAgencyTask(step: FindingStep): Task | [] {
 
 /**
  * Whether only the agency sees a step. That is so for a revised response that it is preparing, and for a response that
- * has no date but that of the corrective action.
+ * has no date of its own, because the auditors have the reply and the corrective action as steps.
  */
 const isInternalToAgency = ({kind, finding, duty}: FindingStep): boolean =>
   kind === 'response' && (finding.state !== 'issued' || (finding.responseDueOn === null && !duty))

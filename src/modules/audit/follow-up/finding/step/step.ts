@@ -4,7 +4,7 @@ import {formatResultKey, listRuleDeadlines, type RuleDeadline} from '#modules/co
 import type {Day} from '#thai'
 import {seriousFindingRuleId} from '../../../fieldwork/engagement/occurrences.ts'
 import {awaitsCorrectiveAction, earliestKnownDate, isFindingInFollowUp} from '../follow-up/follow-up.ts'
-import {externalReplyDueOn} from '../others/others.ts'
+import {agencyResponseDueOn, externalReplyDueOn} from '../others/others.ts'
 import {findingComplianceRuleIds} from '../rule-subject/rule-subject.occurrences.ts'
 import {listUnfinishedFindings, type UnfinishedFinding} from './step.store.ts'
 
@@ -42,7 +42,7 @@ function listSteps(finding: UnfinishedFinding, deadlines: readonly RuleDeadline[
     // This step has no date while the year's holidays are unknown, because its limit is in working days.
     seriousNotedOn !== null && seriousReportedOn === null && !isAuditOver && step('urgentReport'),
     (replyDueOn !== null || (isOpen && deadlineOf('reply'))) && step('reply', replyDueOn),
-    isOpen && (state === 'issued' || waitingId !== null) && step('response', finding.responseDueOn ?? finding.dueOn),
+    isOpen && (state === 'issued' || waitingId !== null) && step('response', agencyResponseDueOn(finding)),
     awaitsCorrectiveAction(finding) && deadlineOf('demand') && step('demand'),
     awaitsCorrectiveAction(finding) && {...step('action'), dueOn: finding.dueOn},
     isOpen && deadlineOf('followUp') && step('followUp'),
