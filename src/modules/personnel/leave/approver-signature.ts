@@ -1,5 +1,6 @@
 // Decides who may have signed a paper leave form, and records the signature.
 import type {Deps, Tx} from '#core'
+import type {Message} from '#lib'
 import {
   buildSignerCheckContext,
   buildSigningPolicyForOffices,
@@ -53,14 +54,16 @@ export async function loadLeaveSigningAuthority(
   }
 }
 
+type StatedSigner = {decidedByName: string; decidedOn: Day}
+
 /**
  * Finds the level of authority that the recorded positions and mandates give the signer of a paper leave form, if it is
  * the approver's or a higher one. A deputy governor has the governor's level only under a mandate.
  */
-export async function findRecordedSignerLevel(
+async function findRecordedSignerLevel(
   typing: SignerCheckContext,
-  {approver, unitId}: Pick<LeaveWithUnit, 'approver' | 'unitId'>,
-  {decidedByName, decidedOn}: {decidedByName: string; decidedOn: Day},
+  {approver, unitId}: LeaveWithUnit,
+  {decidedByName, decidedOn}: StatedSigner,
 ) {
   const directory = await loadUnitDirectoryOnDate(typing.db)
   for (const level of levels.slice(levels.indexOf(approver))) {
@@ -72,6 +75,25 @@ export async function findRecordedSignerLevel(
       return unit.kind === 'province' ? 'governor' : level
   }
   return null
+}
+
+/**
+ * Completes the signer of a paper leave form: the name in the records, and the capacity if none is stated. A deputy
+ * governor can sign only for the governor, so that capacity is presumed if no mandate is recorded.
+ */
+export async function completeLeaveSigner(typing: SignerCheckContext, leave: LeaveWithUnit, stated: StatedSigner) {
+  const power = await loadLeaveSigningAuthority(typing, leave)
+  const {holder} = await identifySigner(typing, power, stated.decidedByName, stated.decidedOn)
+  const known = leave.signedAs ?? (await findRecordedSignerLevel(typing, leave, stated))
+  const isPresumed = known === null && holder?.office === 'deputy-governor'
+  const signedAs = isPresumed ? 'governor' : known
+  return {signer: {decidedByName: holder?.name ?? stated.decidedByName, signedAs}, isPresumed}
+}
+
+/** Asks the user to confirm a capacity that no record supports, because the rule on delegation relies on it. */
+export async function listLeaveSignerQuestions(...args: Parameters<typeof completeLeaveSigner>): Promise<Message[]> {
+  const {signer, isPresumed} = await completeLeaveSigner(...args)
+  return isPresumed ? [{key: 'leave.count.deputy', values: {name: signer.decidedByName}}] : []
 }
 
 type DecidedLeave = LeaveWithUnit &

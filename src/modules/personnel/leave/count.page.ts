@@ -1,6 +1,6 @@
 // The live preview in the leave form: the number of days requested and the results of the rules.
 
-import {type Deps, type Translate, translator} from '#core'
+import {type Deps, type Translate, translateTerms, translator} from '#core'
 import {fiscalYearOf, formatDay, type Lang} from '#thai'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {determineLeaveApprover, loadLeaveApproverTitle} from './approver.ts'
@@ -77,7 +77,8 @@ export async function assessLeaveRequest(
     ...effects.map(({key, values}) => t(key, values)),
     ...against.map(({sentence, certainty}) => [sentence, certainty ?? []].flat().join(' · ')),
   ]
-  return {problems, warnings, isRefused, balances, approver, approverTitle: title ?? t('leave.approver.department')}
+  const approverTitle = title ? translateTerms(title, lang) : t('leave.approver.department')
+  return {problems, warnings, isRefused, balances, approver, approverTitle}
 }
 
 /** Builds the preview of a leave request: the remaining balance, the approver and any warnings. */

@@ -1,6 +1,6 @@
 // Describes how a leave request affects the official's pay, their other leave and their agency's totals.
 import type {Message} from '#lib'
-import {fiscalYearOf, type Lang} from '#thai'
+import {daysBetween, fiscalYearOf, type Lang} from '#thai'
 import {
   buildLeaveRequestFacts,
   calculateLeaveBalance,
@@ -11,7 +11,7 @@ import {
 } from './balance.ts'
 import {countLeaveDays, firstHalfDayIndex, withLeaveInterruptions} from './days.ts'
 import type {LeaveLaw} from './law.ts'
-import {getFiscalYearDateRange, listFiscalHalfYears} from './leave.ts'
+import {getFiscalYearDateRange, isMedicalLeaveKind, listFiscalHalfYears} from './leave.ts'
 import {calculatePersonHalfYearLeave, type OfficialLeaveProfile} from './person.ts'
 import type {LeaveTable} from './tables.ts'
 
@@ -84,6 +84,14 @@ export function listLeaveApprovalWarnings(
   return [...splits, ...overdrawn, ...contradictions]
 }
 
+/** Not a legal limit. A date whose day and month were swapped is about a month or more from the right one. */
+const maxDaysOfIllnessForeseen = 14
+
+function listForeseenIllnessQuestions({kind, fromDay, askedOn}: LeaveRequest): Message[] {
+  const isForeseen = isMedicalLeaveKind(kind) && daysBetween(askedOn, fromDay) > maxDaysOfIllnessForeseen
+  return isForeseen ? [{key: 'leave.count.foreseen', values: {from: fromDay, day: askedOn}}] : []
+}
+
 /** Lists what the user must confirm before leave is saved. Only approved leave can be saved with a breach. */
 export function listLeaveQuestions(
   person: OfficialLeaveProfile,
@@ -95,6 +103,7 @@ export function listLeaveQuestions(
     ? law.results(buildLeaveRequestFacts(person, request, law), lang).filter(({refuses}) => refuses)
     : []
   return [
+    ...listForeseenIllnessQuestions(request),
     ...breaches.map(({sentence}) => ({key: 'leave.count.breach', values: {sentence}})),
     ...listLeaveApprovalWarnings(person, request, law),
   ]

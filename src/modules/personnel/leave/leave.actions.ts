@@ -10,7 +10,7 @@ import {buildFieldError} from '#web/fields'
 import {isOwnPersonnelFile} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {determineLeaveApprover, withCurrentApprovers} from './approver.ts'
-import {findRecordedSignerLevel, recordApproverSignature} from './approver-signature.ts'
+import {completeLeaveSigner, recordApproverSignature} from './approver-signature.ts'
 import {snapshotLeaveForm} from './as-signed.ts'
 import {buildLeaveRequestFacts, findFirstUnpaidDate} from './balance.ts'
 import {countLeaveDays, firstHalfDayIndex, halfDayIndexToDate, type Leave, lastHalfDayIndex} from './days.ts'
@@ -127,20 +127,25 @@ export async function recordLeave(
     },
   )
   const signing = withAbilitiesBuiltOnce(deps)
-  const placed = {approver: request.approver, unitId: findUnitAtLeaveDecision(person, decidedOn)}
-  const signedAs =
-    input.signedAs ?? (await findRecordedSignerLevel(buildSignerCheckContext(tx, signing), placed, input))
+  const unitId = findUnitAtLeaveDecision(person, decidedOn)
+  const stated = {officialId, unitId, approver: request.approver, signedAs: input.signedAs}
+  const {signer} = await completeLeaveSigner(buildSignerCheckContext(tx, signing), stated, input)
   const approval = {
     state: 'approved',
     decidedOn,
-    decidedByName,
-    signedAs,
+    ...signer,
     approvedHalves: await countHalfDays(tx, request),
   } as const
   const leave = {...request, ...approval, officialId, cancelFromNoon: 0}
   const asSigned = await snapshotLeaveForm({...signing, db: tx.db}, person, leave)
   const id = await leaves.add(tx, {...leave, asSigned}, 'recorded', {unitId: person.unitId})
-  await recordApproverSignature(tx, signing, {...leave, id, signedAs: input.signedAs, unitId: person.unitId})
+  await recordApproverSignature(tx, signing, {
+    ...leave,
+    id,
+    decidedByName,
+    signedAs: input.signedAs,
+    unitId: person.unitId,
+  })
   return id
 }
 
@@ -183,15 +188,17 @@ export async function decideLeave(
   const problems =
     outcome === 'approve' && row.cancelFrom === null ? validateLeaveWithinService(person, row, 'outcome') : []
   if (problems.length > 0) throw invalid(problems)
-  const decided = {decidedOn: input.decidedOn ?? tx.today, decidedByName: input.decidedByName ?? tx.actor.name}
+  const stated = {decidedOn: input.decidedOn ?? tx.today, decidedByName: input.decidedByName ?? tx.actor.name}
   const signing = withAbilitiesBuiltOnce(deps)
-  if (isOnPaper) await recordApproverSignature(tx, signing, {...placed, ...decided, signedAs: input.signedAs}, outcome)
+  if (isOnPaper) await recordApproverSignature(tx, signing, {...placed, ...stated, signedAs: input.signedAs}, outcome)
   else if (await isOwnPersonnelFile(tx, row.officialId)) throw forbidden()
+  const onPaper = {...placed, unitId: findUnitAtLeaveDecision(person, stated.decidedOn), signedAs: input.signedAs}
+  const {decidedByName, signedAs} = isOnPaper
+    ? (await completeLeaveSigner(buildSignerCheckContext(tx, signing), onPaper, stated)).signer
+    : {...stated, signedAs: findLeaveSignerCapacity(tx.ability, placed, directory)}
+  const decided = {...stated, decidedByName}
   if (row.cancelFrom === null) {
     const state = outcome === 'approve' ? 'approved' : 'refused'
-    const signedAs = isOnPaper
-      ? (input.signedAs ?? (await findRecordedSignerLevel(buildSignerCheckContext(tx, signing), placed, decided)))
-      : findLeaveSignerCapacity(tx.ability, placed, directory)
     const approvedHalves = await countHalfDays(tx, row)
     const asSigned = await snapshotLeaveForm({...signing, db: tx.db}, person, {...row, ...decided, approver})
     return leaves.change(tx, row, {...decided, approver, signedAs, remark, state, approvedHalves, asSigned}, state, at)

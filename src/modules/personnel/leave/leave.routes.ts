@@ -22,7 +22,7 @@ import {
 } from '#web'
 import {buildFieldError, thaiDate} from '#web/fields'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {offerDecisionApprovers, offerPaperLeaveApprovers} from './approver.field.ts'
+import {listApproverQuestions, offerDecisionApprovers, offerPaperLeaveApprovers} from './approver.field.ts'
 import {buildLeavePreview, formatLeaveSpan} from './count.page.ts'
 import {countLeaveCalendarDays, countLeaveDaysIfKnown, withLeaveInterruptions} from './days.ts'
 import {listLeaveQuestions} from './effects.ts'
@@ -146,16 +146,16 @@ async function withCount({db}: Deps, {page}: FormViewContext, official: string, 
   return {...shown, rest, hasReturned, isSigned, count: withQuery(leaveDayCalculatorPath, {official, except})}
 }
 
-type ConfirmationOptions = {lang: Lang; isApproved: boolean; except?: string}
+type ConfirmationOptions = {lang: Lang; isApproved: boolean; askedOn?: string; except?: string}
 
 async function listWarningsToConfirm(
   deps: Deps,
   officialId: string,
   input: LeaveInput,
-  {lang, isApproved, except}: ConfirmationOptions,
+  {lang, isApproved, askedOn = deps.clock.today(), except}: ConfirmationOptions,
 ) {
   const person = omitLeaveFromProfile((await loadOfficialLeaveProfiles(deps.db, [officialId])).get(officialId)!, except)
-  const request = {...toLeaveColumns(input), askedOn: deps.clock.today()}
+  const request = {...toLeaveColumns(input), askedOn}
   return listLeaveQuestions(person, request, await loadLeaveLaw(deps, deps.db), {lang, isApproved})
 }
 
@@ -197,7 +197,13 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     view,
     model: ({id}, shown) => withCount(deps, shown, id),
     check: (input) => [...validateLeaveForm(input), ...validateDecisionDate(input.decidedOn, deps.clock.today())],
-    questions: ({id}, input, {state: {lang}}) => listWarningsToConfirm(deps, id, input, {lang, isApproved: true}),
+    async questions(person, input, ctx) {
+      const options = {lang: ctx.state.lang, isApproved: true, askedOn: input.decidedOn}
+      return [
+        ...(await listWarningsToConfirm(deps, person.id, input, options)),
+        ...(await listApproverQuestions(deps, ctx, {person}, input)),
+      ]
+    },
     run: (tx, {id}, input, {ctx}) => recordLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
     created: true,
@@ -278,6 +284,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     },
     check: ({outcome, remark}) =>
       outcome === 'refuse' && remark === null ? [buildFieldError('remark', 'form.required')] : [],
+    questions: (row, input, ctx) => (row.cancelFrom === null ? listApproverQuestions(deps, ctx, {row}, input) : []),
     run: (tx, {id}, input, {version}) => decideLeave(tx, deps, id, {...input, version}),
   })
   form('cancellation', {
@@ -312,10 +319,11 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     view,
     model: ({id, officialId}, shown) => withCount(deps, shown, officialId, id),
     check: validateLeaveForm,
-    questions: ({id, officialId, state}, input, ctx) =>
+    questions: ({id, officialId, state, askedOn}, input, ctx) =>
       listWarningsToConfirm(deps, officialId, input, {
         lang: ctx.state.lang,
         isApproved: state === 'approved',
+        askedOn,
         except: id,
       }),
     run: (tx, {id}, input, {version, ctx}) =>

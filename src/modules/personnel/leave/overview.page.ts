@@ -2,7 +2,7 @@
 
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
-import {factOrDash, type PageViewerContextWithActor, pageHead, withQuery} from '#web'
+import {optionalFact, type PageViewerContextWithActor, pageHead, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {calculateVacationEntitlement, calculateYearEndVacationLeft, listLeaveBalances} from './balance.ts'
 import {formatLeavePeriods} from './count.page.ts'
@@ -132,7 +132,7 @@ export async function officialLeavePage(
   year: number,
   reader: PageViewerContextWithActor,
 ) {
-  const {ability, t} = reader
+  const {ability, today, t} = reader
   const records = can(ability, 'record', 'OfficialLeave', person)
   const lastSummer = findFiscalHalfYear(getFiscalYearDateRange(year - 1).to).from
   const law = await loadLeaveLaw(deps, deps.db)
@@ -159,8 +159,9 @@ export async function officialLeavePage(
     notice: items.length > 0 ? {tone: 'attention', title: null, text: null, items} : null,
     halfYears: listFiscalHalfYears(year).map((half) => {
       const figures = calculatePersonHalfYearLeave(person, half, law.calendar)
-      const facts = halfYearLeaveColumns.map((name) =>
-        factOrDash(t(`leaveTotal.column.${name}`), formatLeaveFigure(figures, name, t)),
+      const isShown = half.from <= today || halfYearLeaveColumns.some((name) => figures[name])
+      const facts = (isShown ? halfYearLeaveColumns : []).flatMap((name) =>
+        optionalFact(t(`leaveTotal.column.${name}`), formatLeaveFigure(figures, name, t)),
       )
       return {title: t('leaveTotal.forIncrease', half), figures, facts}
     }),

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {leaveGridPath, officialLeavePath} from '#modules/personnel/leave/leave.ts'
+import {translateTerms} from '#core'
+import {leaveGridPath, leavePath, officialLeavePath} from '#modules/personnel/leave/leave.ts'
 import type {TestResponse} from '../../../support/app.ts'
 import {extractFieldError} from '../../../support/modules/personnel/hr-papers.ts'
 import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
@@ -129,4 +130,57 @@ test('the printed form does not name the applicant as the approver through an ac
   const applicant = await as({officialId})
   const {location} = await applicant.post('/personnel/leave/new', {kind: 'vacation', from: '1/4/2570'})
   t.like((await applicant.getJson(`${location?.split('?')[0]}/print`)).json(), {name: headName, approverName: null})
+})
+
+test('every paper form stores the recorded name of a deputy governor and, once confirmed, the capacity', async (t) => {
+  const {as, clerk, id, self, province, stored} = await setUp(t)
+  const deputyName = 'นายพิพัฒน์ ธำรงเขต'
+  await as({roles: ['deputy-governor'], unitId: province, name: deputyName})
+  const signed = {decidedOn: '4/1/2570', decidedByName: 'พิพัฒน์ ธำรงเขต'}
+  const request = (await self.post('/personnel/leave/new', {kind: 'vacation', from: '1/4/2570'})).location
+  const forms: [string, object][] = [
+    [leaveGridPath, gridOf([name, 'กิจ', '5/1/70', '', '', signed.decidedByName])],
+    [`${officialLeavePath(id)}/paper`, {kind: 'personal', from: '12/1/2570', ...signed}],
+    [`${request?.split('?')[0]}/decision`, {outcome: 'approve', version: '1', ...signed}],
+  ]
+  for (const [path, typed] of forms) {
+    const question = await clerk.post(path, {...typed, confirmed: 'none'})
+    t.true(question.text.includes(`${deputyName} เป็นรองผู้ว่าราชการจังหวัด`), path)
+    t.is((await clerk.post(path, {...typed, confirmed: digestOf(question)})).status, 303, path)
+  }
+  const byHead = gridOf([name, 'กิจ', '19/1/70', '', '', 'คลัง จังหวัด'])
+  t.is((await clerk.post(leaveGridPath, {...byHead, confirmed: 'none'})).status, 303)
+  const byDeputy = {decidedByName: deputyName, signedAs: 'governor'}
+  const leaves = await stored()
+  t.like(leaves, [byDeputy, byDeputy, {decidedByName: headName, signedAs: 'head'}, byDeputy])
+  const {text} = await clerk.get(`${leavePath(leaves[0]!.id)}/print`)
+  t.regex(text, new RegExp(`${deputyName}[^]*รองผู้ว่าราชการจังหวัด`))
+})
+
+test('leave for illness that starts long after its decision must be confirmed', async (t) => {
+  const {clerk, id} = await setUp(t)
+  for (const [kind, label, from, decidedOn, isQuestioned] of [
+    ['sick', 'ป่วย', '6/5/2570', '4/1/2570', true],
+    ['sick', 'ป่วย', '5/1/2570', '1/12/2569', true],
+    ['sick', 'ป่วย', '18/1/2570', '4/1/2570', false],
+    ['personal', 'กิจ', '11/5/2570', '4/1/2570', false],
+  ] as const)
+    for (const [path, typed] of [
+      [leaveGridPath, gridOf([name, label, from, '', decidedOn, headName])],
+      [`${officialLeavePath(id)}/paper`, {kind, from, decidedOn, decidedByName: headName}],
+    ] as const) {
+      const {text} = await clerk.post(path, {...typed, confirmed: 'none'})
+      t.is(text.includes('วันกับเดือนสลับกัน'), isQuestioned, `${path} ${from}`)
+    }
+})
+
+test('a person’s page leaves out unknown figures and a half-year to come, and English pages translate the approver', async (t) => {
+  const {deps, clerk, id} = await setUp(t)
+  const leave = await insertTestLeave(deps, id, ['personal', '2027-01-05', '2027-01-05'])
+  const {text} = await clerk.get(officialLeavePath(id))
+  t.notRegex(text, /ไม่มีข้อมูล|30 ก\.ย\. 2570/)
+  t.regex(text, /31 มี\.ค\. 2570/)
+  const english = await clerk.get(`${leavePath(leave)}?lang=en`)
+  t.regex(/Approver<\/dt><dd>([^<]*)/.exec(english.text)?.[1] ?? '', /^[^ก-๙]+$/)
+  t.is(translateTerms('เจ้าพนักงานที่ดินจังหวัดมุกดาหาร', 'en'), 'Provincial Chief of Land, Mukdahan')
 })
