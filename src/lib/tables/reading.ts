@@ -40,9 +40,10 @@ export const isExtraColumnRemark = ({problem}: ImportRemark): boolean => problem
  * The types of note on imported rows.
  * Skipped rows: `unmatched` matches no person or several, `known` is already recorded, `differs` is already recorded
  * with other values, and `skipped` has another reason.
- * Imported rows: `outside` has a name that is kept as plain text, and `noted` has something else to check.
+ * Imported rows: `outside` has a name that is kept as plain text, `noted` has something else to check, and `added`
+ * lists a new record.
  */
-export const importRowNoteKinds = ['unmatched', 'outside', 'skipped', 'differs', 'noted', 'known'] as const
+export const importRowNoteKinds = ['unmatched', 'outside', 'skipped', 'differs', 'noted', 'added', 'known'] as const
 export type ImportRowNoteKind = (typeof importRowNoteKinds)[number]
 
 export type ImportRowNote = {place: number; name: string; message?: Message | Message[] | undefined}

@@ -16,7 +16,7 @@ const rowNotes = z
     kind: z
       .enum(importRowNoteKinds)
       .describe(
-        'Skipped rows: `known` is stored already, `differs` is stored with other values, `unmatched` fits no person or several, `skipped` has another reason. Imported rows: `outside` has a name that is kept as text, `noted` has something to check.',
+        'Skipped rows: `known` is stored already, `differs` is stored with other values, `unmatched` fits no person or several, `skipped` has another reason. Imported rows: `outside` has a name that is kept as text, `noted` has something to check, `added` lists a new record.',
       ),
     count: z.int().describe('How many rows have this kind of note.'),
     title: text.describe('The kind and the count, in words.'),

@@ -28,6 +28,9 @@ export type RowCheckResult<T> = {
   known?: boolean | string[]
   outside?: Message | undefined
   noted?: Message | Message[] | undefined
+  added?: Message
+  /** The name of the person or record that the row was matched to. The notes show it in place of the row's key. */
+  name?: string
 }
 
 /**
@@ -52,10 +55,10 @@ export async function readAllRowsOrReject<T>(
       if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error
       checked = {problems: error.problems}
     }
-    const {data, unmatched, skipped, known, outside, noted, problems: found = []} = checked
+    const {data, unmatched, skipped, known, outside, noted, added, name, problems: found = []} = checked
     if (data !== undefined) all.push(data)
-    const about = {place: row.place, name: formatRowName(row, keys)}
-    const messages = {unmatched: unmatched?.message, outside, skipped: skipped?.message, noted}
+    const about = {place: row.place, name: name ?? formatRowName(row, keys)}
+    const messages = {unmatched: unmatched?.message, outside, skipped: skipped?.message, noted, added}
     for (const [kind, message = []] of Object.entries(messages))
       if ([message].flat().length > 0) addRowNote(reading, kind as ImportRowNoteKind, {...about, message})
     if (known) addAlreadyExistsRowNote(reading, about, columns, known === true ? [] : known)

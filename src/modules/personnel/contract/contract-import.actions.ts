@@ -3,7 +3,7 @@ import {type Caller, canSome, type Deps, type Tx, translator} from '#core'
 import {forbidden, type Keys, type Message, type Problem} from '#lib'
 import type {Column, TableRow} from '#lib/tables'
 import {type ImportHandler, type RowCheckResult, readAllRowsOrReject} from '#services/imports'
-import {type Day, isDay, isSameNormalisedText} from '#thai'
+import {type Day, fullName, isDay, isSameNormalisedText} from '#thai'
 import {parseFields} from '#web'
 import {buildFieldError} from '#web/fields'
 import {canEditEntryKind, correctEntry, recordEntry} from '../entry/entry.actions.ts'
@@ -119,7 +119,9 @@ async function importRow(
     await recordEntry(tx, place, sent)
     const twin = all.find((each) => each.stored && hasSameNumber(values, toContractValues(each.stored)))?.values
     const period = {from: twin?.validFrom ?? '', to: twin?.validTo ?? ''}
-    return {data: 'added', noted: twin && {key: 'contractImport.note.sameNumber', values: period}}
+    const {contractNumber: number = '', validFrom: from = '', validTo: to = ''} = values
+    const added = {key: 'contractImport.note.added', values: {number, from, to}}
+    return {data: 'added', added, noted: twin && {key: 'contractImport.note.sameNumber', values: period}}
   }
   const reason = translator('th')('contractImport.reason')
   await correctEntry(tx, place, stored.entryId, {...sent, version: stored.version, reason})
@@ -147,13 +149,13 @@ export async function createContractImportHandler({db, keys}: Deps, {ability, ac
         provinceId,
         table.rows.filter((row) => !isEmptyRow(row)),
       )
-      const outcomes = await readAllRowsOrReject(table, form.columns, (_, row) => {
+      const outcomes = await readAllRowsOrReject(table, form.columns, async (_, row) => {
         const plan = planned.get(row)
         if (!plan) return {skipped: buildFieldError('contractNumber', 'contractImport.problem.none')}
         if (!('official' in plan)) return {unmatched: plan}
         if (row.values.period && row.values.validFrom === undefined)
           return {problems: [buildFieldError('period', 'contractImport.problem.period')]}
-        return importRow(tx, keys, form.columns, plan)
+        return {...(await importRow(tx, keys, form.columns, plan)), name: fullName(plan.official)}
       })
       const added = outcomes.filter((each) => each === 'added').length
       return {

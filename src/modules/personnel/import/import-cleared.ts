@@ -1,12 +1,20 @@
-// Counts the stored values that empty cells would delete, so that the preview can warn before anything is written.
+// Counts the stored values that an import would delete, so that the preview can warn before anything is written.
 import type {ImportRemark} from '#lib/tables'
 import {personnelColumnHeading} from '../workbook/columns.ts'
 import type {PlannedImportRow} from './import-match.ts'
 import {listChangedCells, type WorkbookUnitNameLookup} from './import-row.ts'
 
-export const clearedValuesMessageKey = 'import.cleared'
+/** The messages about deleted values. An empty cell deletes in a whole workbook, but only a dash in a sheet of updates. */
+const messageKeys = {
+  empty: {remark: 'import.cleared', title: 'import.page.cleared', effect: 'import.apply.cleared'},
+  dash: {remark: 'import.dashed', title: 'import.page.dashed', effect: 'import.apply.dashed'},
+}
 
-export function createClearedValueCounter(namesOf: WorkbookUnitNameLookup) {
+/** Returns undefined for a remark that is not about deleted values. */
+export const findClearedValueMessages = ({problem}: ImportRemark) =>
+  Object.values(messageKeys).find(({remark}) => remark === problem.key)
+
+export function createClearedValueCounter(namesOf: WorkbookUnitNameLookup, isUpdate = false) {
   const counts = new Map<string, number>()
   return {
     add(planned: readonly PlannedImportRow[]): void {
@@ -26,7 +34,7 @@ export function createClearedValueCounter(namesOf: WorkbookUnitNameLookup) {
     remarks: (): ImportRemark[] =>
       [...counts].map(([column, count]) => ({
         column,
-        problem: {key: clearedValuesMessageKey, values: {column, count}},
+        problem: {key: messageKeys[isUpdate ? 'dash' : 'empty'].remark, values: {column, count}},
       })),
   }
 }

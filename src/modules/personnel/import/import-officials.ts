@@ -102,7 +102,7 @@ function createReporter(
     changes: [],
     questions: buildQuestionViews(reading.table, t),
   }
-  const cleared = createClearedValueCounter(namesOf)
+  const cleared = createClearedValueCounter(namesOf, reading.isUpdate)
   const doubts = createSuspiciousImportValueChecker({answers, namesOf, today, byPerson: false})
   async function onMissing(remarks: ImportRemark[]) {
     const missing = await buildMissingOfficialsCallout(db, ability, remarks, t)

@@ -46,7 +46,7 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
   if (isWorkbookUnreadable(reading)) return finishPreview(deps, run, row, reading, createEmptyImportTally())
   progress(parsingProgressShare, {key: 'import.doing.comparing', values: {rows: reading.read}})
   const warnings = groupImportWarningsByRow(reading)
-  const cleared = createClearedValueCounter(directory.namesOf)
+  const cleared = createClearedValueCounter(directory.namesOf, reading.isUpdate)
   const context = {keys: deps.keys, importId, namesOf: directory.namesOf, warnings}
   const tally = createEmptyImportTally()
   const write = async (drafts: ImportRowTable[]) => {

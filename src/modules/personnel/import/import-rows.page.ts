@@ -1,5 +1,5 @@
 // The rows of an import preview, each with the person, the outcome and the reasons for it.
-import {type Reader, type Translate, translator} from '#core'
+import {type Reader, type Translate, translateTerms, translator} from '#core'
 import type {Keys, Message} from '#lib'
 import {decodeRowPosition, formatRowPositions} from '#lib/tables'
 import {formatColumnProblem} from '#services/imports'
@@ -7,7 +7,14 @@ import {isNationalId, type Lang, maskNationalId, normaliseIdentifierNumber} from
 import {buildPager, formModel, withQuery} from '#web'
 import {personnelColumnHeading, personnelWorkbookColumns} from '../workbook/columns.ts'
 import {type ImportRowQuery, selectImportRows} from './import.store.ts'
-import {type ImportOutcome, type ImportState, importOutcomes, importPath, parseImportSheetNames} from './import.ts'
+import {
+  type ImportOutcome,
+  type ImportState,
+  type ImportValue,
+  importOutcomes,
+  importPath,
+  parseImportSheetNames,
+} from './import.ts'
 import {
   type ColumnBitmask,
   decryptImportRow,
@@ -16,6 +23,7 @@ import {
   importRowWarningBit,
   listChangedCells,
   listWorkbookColumnsInBitmask,
+  nameColumnsBitmask,
   type WorkbookUnitNameLookup,
 } from './import-row.ts'
 import {formatImportValue} from './import-value.ts'
@@ -262,12 +270,12 @@ function rowModel(
     nationalId: maskId(content.nationalId),
     outcome: outcomeBadge(outcome, t),
     href: exists && officialId ? `/personnel/officials/${officialId}` : null,
-    facts: factsOf(content, namesOf),
+    facts: factsOf(content, namesOf).map((each) => translateTerms(each, lang)),
     figures: figuresOf(content, lang),
     changes: listChangedCells(content.changes ?? [], namesOf).map(({field, before, after}) => ({
       column: personnelColumnHeading(field),
-      before: formatImportValue(field, before, lang),
-      after: formatImportValue(field, after, lang),
+      before: formatChangedValue(field, before, lang),
+      after: formatChangedValue(field, after, lang),
     })),
     problems: (content.problems ?? []).map(({column, value, problem, hint}) => ({
       column,
@@ -280,6 +288,12 @@ function rowModel(
       problem: formatMessage(problem),
     })),
   }
+}
+
+/** Shows a changed value in the reader's language. A name stays as typed, even if it is also a term. */
+function formatChangedValue(field: string, value: ImportValue, lang: Lang): string | null {
+  const text = formatImportValue(field, value, lang)
+  return text === null || findColumnBit(field) & nameColumnsBitmask ? text : translateTerms(text, lang)
 }
 
 /** Lists a new official's position and unit for the row's summary line. */

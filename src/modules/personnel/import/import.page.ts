@@ -8,7 +8,7 @@ import {bangkokDay, daysBetween, formatInstant, type Lang} from '#thai'
 import {type FormModel, fact, formModel, pageHead} from '#web'
 import {ordersPath} from '../order/order.ts'
 import {type ImportAction, type ImportState, importPath, importsPath, isImportActionAllowed} from './import.ts'
-import {clearedValuesMessageKey} from './import-cleared.ts'
+import {findClearedValueMessages} from './import-cleared.ts'
 import {missingOfficialsMessageKey} from './import-missing.ts'
 import type {ExceededImportChangeLimit} from './import-moves.ts'
 import {datedColumnsBitmask, nameColumnsBitmask} from './import-row.ts'
@@ -19,16 +19,24 @@ const formatMessage = (message: Message, t: Translate): string => t(message.key,
 const fileCallouts = (row: ImportTable, t: Translate) => ({
   unreadable: row.state === 'unreadable' ? buildUnreadableCallout(row, t) : null,
   remarks: buildRemarksCallout(
-    parseImportWarnings(row).filter((each) => !isCleared(each) && each.problem.key !== missingOfficialsMessageKey),
+    parseImportWarnings(row).filter(
+      (each) => !findClearedValueMessages(each) && each.problem.key !== missingOfficialsMessageKey,
+    ),
     'info',
     'import.page.warnings',
     t,
   ),
-  cleared:
-    row.state === 'previewed' ? buildRemarksCallout(clearedIn(row), 'attention', 'import.page.cleared', t) : null,
+  cleared: row.state === 'previewed' ? buildClearedCallout(clearedIn(row), t) : null,
 })
 
-const clearedIn = (row: ImportTable): ImportRemark[] => parseImportWarnings(row).filter(isCleared)
+const clearedIn = (row: ImportTable) =>
+  parseImportWarnings(row).flatMap((remark) => {
+    const keys = findClearedValueMessages(remark)
+    return keys ? {...remark, keys} : []
+  })
+
+const buildClearedCallout = (cleared: ReturnType<typeof clearedIn>, t: Translate) =>
+  cleared[0] ? buildRemarksCallout(cleared, 'attention', cleared[0].keys.title, t) : null
 
 function buildUnreadableCallout({problems}: ImportTable, t: Translate) {
   const found = readJson(problems ?? '[]')
@@ -40,8 +48,6 @@ function buildUnreadableCallout({problems}: ImportTable, t: Translate) {
 }
 
 export const parseImportWarnings = ({warnings}: ImportTable): ImportRemark[] => readJson(warnings ?? '[]')
-
-const isCleared = ({problem}: ImportRemark): boolean => problem.key === clearedValuesMessageKey
 
 const maxRemarks = 30
 
@@ -230,7 +236,7 @@ function actionsOf({row, ability, tooMany, unanswered, application, t}: ImportPa
       follows: [
         ...effect('apply'),
         ...(refused > 0 ? [t('import.apply.refused', {count: refused})] : []),
-        ...clearedIn(row).map(({problem}) => t('import.apply.cleared', problem.values)),
+        ...clearedIn(row).map(({problem, keys}) => t(keys.effect, problem.values)),
         ...(unanswered > 0 ? [t('import.apply.unanswered', {count: unanswered})] : []),
         t('import.apply.together'),
         t('import.apply.undo', {days}),

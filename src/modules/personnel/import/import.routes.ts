@@ -259,7 +259,8 @@ async function loadImport(ctx: Ctx, deps: Deps, row: ImportTable, shown: FormVie
   const sent = isJobActive(job) ? null : await findUploadedTable(deps, row.fileId)
   const reading = buildImportPanel(ctx, sent, isImportActionAllowed('preview', row.state))
   const unanswered = reading?.questions.length ?? 0
-  const count = row.state === 'applied' ? await countUnregisteredPositions(deps.db, caller.ability) : 0
+  const hasAdded = row.state === 'applied' && row.created > 0
+  const count = hasAdded ? await countUnregisteredPositions(deps.db, caller.ability) : 0
   const fill = [{text: t('positionImport.fill.title'), href: createPositionsFromOfficialsPath}]
   const rows = await loadImportPreviewRows(deps, row, ctx.query)
   return {

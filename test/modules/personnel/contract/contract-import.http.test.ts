@@ -173,3 +173,13 @@ test('any period in one cell is read as its two days', async (t) => {
     {seed: 2570, numRuns: 40},
   )
 })
+
+test('the preview names the people of a sheet of national IDs, and lists the new contracts', async (t) => {
+  const {send, preview} = await office(t)
+  await send(heading, `${first},1/2568,1/10/2567,30/9/2571`)
+  const {notes} = await preview(heading, `${first},7/2568,1/10/2567,30/9/2571`, `${second},2/2568,1/11/2567,30/9/2571`)
+  t.like(notes, [
+    {kind: 'noted', rows: [{name: 'นายวีระ ใจดี'}]},
+    {kind: 'added', rows: [{name: 'นายมานะ ใจดี', text: 'สัญญาเลขที่ 2/2568 ตั้งแต่ 1 พ.ย. 2567 ถึง 30 ก.ย. 2571'}]},
+  ])
+})

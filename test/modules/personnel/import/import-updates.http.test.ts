@@ -211,3 +211,16 @@ test('an empty cell changes nothing in any column, and a dash clears a value', a
     before.with(0, {...before[0]!, phone: '081-234-5678'}).with(1, {...before[1]!, phone: null}),
   )
 })
+
+test('the preview of updates says that only a dash deletes, and the result offers no unrelated work', async (t) => {
+  const {client, send, upload, post} = await register(t, {phone: '081-234-5678'})
+  const page = await send(`${idHeading},โทรศัพท์,ระดับตำแหน่ง`, `${first},-,ชำนาญการพิเศษ`, `${second},,`)
+  t.regex(page.cleared.title, /ใส่ขีด/)
+  t.regex(page.cleared.items[0].text, /^มี 1 แถวที่ใส่ขีด.*เว้นว่างจะคงค่าเดิม/)
+  t.regex(page.apply.follows.join(), /ใส่ขีด/)
+  t.regex((await client.get(`${page.href}?lang=en`)).text, /<ins>Senior professional/)
+  await client.get(`${page.href}?lang=th`)
+  t.like(await post(page), {isOver: true, posts: null})
+  const people = [personnelWorkbookRow(4, {unit: office}), personnelWorkbookRow(1, {unit: office, phone: ''})]
+  t.not((await post(await upload(await buildPersonnelWorkbook(people)))).posts, null)
+})
