@@ -1,6 +1,5 @@
 // Decides who may have signed a paper leave form, and records the signature.
 import type {Deps, Tx} from '#core'
-import type {Message} from '#lib'
 import {
   buildSignerCheckContext,
   buildSigningPolicyForOffices,
@@ -77,23 +76,12 @@ async function findRecordedSignerLevel(
   return null
 }
 
-/**
- * Completes the signer of a paper leave form: the name in the records, and the capacity if none is stated. A deputy
- * governor can sign only for the governor, so that capacity is presumed if no mandate is recorded.
- */
+/** Completes the signer of a paper leave form: the name in the records, and the recorded capacity if none is stated. */
 export async function completeLeaveSigner(typing: SignerCheckContext, leave: LeaveWithUnit, stated: StatedSigner) {
   const power = await loadLeaveSigningAuthority(typing, leave)
   const {holder} = await identifySigner(typing, power, stated.decidedByName, stated.decidedOn)
-  const known = leave.signedAs ?? (await findRecordedSignerLevel(typing, leave, stated))
-  const isPresumed = known === null && holder?.office === 'deputy-governor'
-  const signedAs = isPresumed ? 'governor' : known
-  return {signer: {decidedByName: holder?.name ?? stated.decidedByName, signedAs}, isPresumed}
-}
-
-/** Asks the user to confirm a capacity that no record supports, because the rule on delegation relies on it. */
-export async function listLeaveSignerQuestions(...args: Parameters<typeof completeLeaveSigner>): Promise<Message[]> {
-  const {signer, isPresumed} = await completeLeaveSigner(...args)
-  return isPresumed ? [{key: 'leave.count.deputy', values: {name: signer.decidedByName}}] : []
+  const signedAs = leave.signedAs ?? (await findRecordedSignerLevel(typing, leave, stated))
+  return {decidedByName: holder?.name ?? stated.decidedByName, signedAs}
 }
 
 type DecidedLeave = LeaveWithUnit &

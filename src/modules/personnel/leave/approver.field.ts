@@ -5,7 +5,7 @@ import {type SigningPolicy, signerWidget} from '#services/signatures'
 import {type Ctx, type Input, parseFormInput, parseQueryParams} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {determineLeaveApprover} from './approver.ts'
-import {listLeaveSignerQuestions, loadLeaveSigningAuthority} from './approver-signature.ts'
+import {loadLeaveSigningAuthority} from './approver-signature.ts'
 import {loadLeaveLaw} from './law.ts'
 import {leaveDayCalculatorFields, leaveSignatureFields, toLeaveRuleColumns, validateLeaveDates} from './leave.fields.ts'
 import {findLeaveFormSignerName} from './leave.page.ts'
@@ -36,8 +36,8 @@ async function offerApprovers(
 
 const noFurtherFacts = {birthOn: null, ceremonyOn: null, spousePostedOn: null, returnedFrom: null, hasCertificate: null}
 
-/** Reads what decides who may sign new leave. Returns null until its type and dates are known. */
-async function readPaperLeave(deps: Deps, ctx: Ctx, person: OfficialLeaveProfile) {
+/** Offers the approvers of new leave. Nobody is offered until its type and dates are known. */
+export async function offerPaperLeaveApprovers(deps: Deps, ctx: Ctx, person: OfficialLeaveProfile) {
   const {db} = deps
   const {
     kind,
@@ -49,42 +49,18 @@ async function readPaperLeave(deps: Deps, ctx: Ctx, person: OfficialLeaveProfile
     signedAs = null,
   } = readDecidingFields(ctx)
   const span = kind && from && {kind, from, to, startsAtNoon, endsAtNoon}
-  if (!span || validateLeaveDates(span).length > 0) return null
+  if (!span || validateLeaveDates(span).length > 0) return {decidedByName: {help: 'leave.help.approverLater'}}
   const request = {...toLeaveRuleColumns({...span, ...noFurtherFacts}), askedOn: decidedOn ?? deps.clock.today()}
   const unitId = findUnitAtLeaveDecision(person, decidedOn ?? null)
   const around = {db, directory: await unitDirectory(db), law: await loadLeaveLaw(deps, db)}
   const approver = await determineLeaveApprover({...person, unitId}, request, around)
-  return {officialId: person.id, unitId, approver, signedAs, decidedOn}
-}
-
-async function readDecidedLeave({db}: Deps, ctx: Ctx, row: LeaveRow) {
-  const {decidedOn, signedAs = null} = readDecidingFields(ctx)
-  const person = (await loadOfficialLeaveProfiles(db, [row.officialId])).get(row.officialId)!
-  return {...row, unitId: findUnitAtLeaveDecision(person, decidedOn ?? null), signedAs, decidedOn}
-}
-
-export async function offerPaperLeaveApprovers(deps: Deps, ctx: Ctx, person: OfficialLeaveProfile) {
-  const leave = await readPaperLeave(deps, ctx, person)
-  return leave ? offerApprovers(deps, ctx, leave, leave.decidedOn) : {decidedByName: {help: 'leave.help.approverLater'}}
+  return offerApprovers(deps, ctx, {officialId: person.id, unitId, approver, signedAs}, decidedOn)
 }
 
 /** Offers the approvers of a pending request or cancellation, and proposes the one whom its printout names. */
 export async function offerDecisionApprovers(deps: Deps, ctx: Ctx, row: LeaveRow) {
-  const leave = await readDecidedLeave(deps, ctx, row)
-  return offerApprovers(deps, ctx, leave, leave.decidedOn, () => findLeaveFormSignerName(deps, row))
-}
-
-/** Lists what must be confirmed about the signer of a person's new leave, or of a pending request. */
-export async function listApproverQuestions(
-  deps: Deps,
-  ctx: Ctx,
-  about: {person: OfficialLeaveProfile} | {row: LeaveRow},
-  {decidedOn, decidedByName}: {decidedOn: string | null; decidedByName: string | null},
-) {
-  if (!decidedOn || !decidedByName) return []
-  const leave = await ('row' in about
-    ? readDecidedLeave(deps, ctx, about.row)
-    : readPaperLeave(deps, ctx, about.person))
-  const typing = {...deps, actor: ctx.state.caller.actor}
-  return leave ? listLeaveSignerQuestions(typing, leave, {decidedOn, decidedByName}) : []
+  const {decidedOn, signedAs = null} = readDecidingFields(ctx)
+  const person = (await loadOfficialLeaveProfiles(deps.db, [row.officialId])).get(row.officialId)!
+  const leave = {...row, unitId: findUnitAtLeaveDecision(person, decidedOn ?? null), signedAs}
+  return offerApprovers(deps, ctx, leave, decidedOn, () => findLeaveFormSignerName(deps, row))
 }

@@ -129,7 +129,7 @@ export async function recordLeave(
   const signing = withAbilitiesBuiltOnce(deps)
   const unitId = findUnitAtLeaveDecision(person, decidedOn)
   const stated = {officialId, unitId, approver: request.approver, signedAs: input.signedAs}
-  const {signer} = await completeLeaveSigner(buildSignerCheckContext(tx, signing), stated, input)
+  const signer = await completeLeaveSigner(buildSignerCheckContext(tx, signing), stated, input)
   const approval = {
     state: 'approved',
     decidedOn,
@@ -194,7 +194,7 @@ export async function decideLeave(
   else if (await isOwnPersonnelFile(tx, row.officialId)) throw forbidden()
   const onPaper = {...placed, unitId: findUnitAtLeaveDecision(person, stated.decidedOn), signedAs: input.signedAs}
   const {decidedByName, signedAs} = isOnPaper
-    ? (await completeLeaveSigner(buildSignerCheckContext(tx, signing), onPaper, stated)).signer
+    ? await completeLeaveSigner(buildSignerCheckContext(tx, signing), onPaper, stated)
     : {...stated, signedAs: findLeaveSignerCapacity(tx.ability, placed, directory)}
   const decided = {...stated, decidedByName}
   if (row.cancelFrom === null) {

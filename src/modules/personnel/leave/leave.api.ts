@@ -249,9 +249,7 @@ const optionalFields = {
   signedAs: input
     .choice(leaveSignerCapacities, 'leave.signedAs')
     .optional()
-    .describe(
-      'The level at which it was signed. For new leave, the recorded positions and orders decide by default, and a deputy governor signs for the governor.',
-    ),
+    .describe('The level at which it was signed. For new leave, the recorded positions and orders decide by default.'),
 }
 
 const why = input.text(2000).describe('Why the record was wrong, for the audit trail.')

@@ -22,7 +22,7 @@ import {
 } from '#web'
 import {buildFieldError, thaiDate} from '#web/fields'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {listApproverQuestions, offerDecisionApprovers, offerPaperLeaveApprovers} from './approver.field.ts'
+import {offerDecisionApprovers, offerPaperLeaveApprovers} from './approver.field.ts'
 import {buildLeavePreview, formatLeaveSpan} from './count.page.ts'
 import {countLeaveCalendarDays, countLeaveDaysIfKnown, withLeaveInterruptions} from './days.ts'
 import {listLeaveQuestions} from './effects.ts'
@@ -197,13 +197,8 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     view,
     model: ({id}, shown) => withCount(deps, shown, id),
     check: (input) => [...validateLeaveForm(input), ...validateDecisionDate(input.decidedOn, deps.clock.today())],
-    async questions(person, input, ctx) {
-      const options = {lang: ctx.state.lang, isApproved: true, askedOn: input.decidedOn}
-      return [
-        ...(await listWarningsToConfirm(deps, person.id, input, options)),
-        ...(await listApproverQuestions(deps, ctx, {person}, input)),
-      ]
-    },
+    questions: ({id}, input, {state: {lang}}) =>
+      listWarningsToConfirm(deps, id, input, {lang, isApproved: true, askedOn: input.decidedOn}),
     run: (tx, {id}, input, {ctx}) => recordLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
     created: true,
@@ -284,7 +279,6 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     },
     check: ({outcome, remark}) =>
       outcome === 'refuse' && remark === null ? [buildFieldError('remark', 'form.required')] : [],
-    questions: (row, input, ctx) => (row.cancelFrom === null ? listApproverQuestions(deps, ctx, {row}, input) : []),
     run: (tx, {id}, input, {version}) => decideLeave(tx, deps, id, {...input, version}),
   })
   form('cancellation', {

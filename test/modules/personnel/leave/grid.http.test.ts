@@ -132,7 +132,7 @@ test('the printed form does not name the applicant as the approver through an ac
   t.like((await applicant.getJson(`${location?.split('?')[0]}/print`)).json(), {name: headName, approverName: null})
 })
 
-test('every paper form stores the recorded name of a deputy governor and, once confirmed, the capacity', async (t) => {
+test('every paper form stores the recorded name of a deputy governor, and presumes no capacity', async (t) => {
   const {as, clerk, id, self, province, stored} = await setUp(t)
   const deputyName = 'นายพิพัฒน์ ธำรงเขต'
   await as({roles: ['deputy-governor'], unitId: province, name: deputyName})
@@ -143,14 +143,10 @@ test('every paper form stores the recorded name of a deputy governor and, once c
     [`${officialLeavePath(id)}/paper`, {kind: 'personal', from: '12/1/2570', ...signed}],
     [`${request?.split('?')[0]}/decision`, {outcome: 'approve', version: '1', ...signed}],
   ]
-  for (const [path, typed] of forms) {
-    const question = await clerk.post(path, {...typed, confirmed: 'none'})
-    t.true(question.text.includes(`${deputyName} เป็นรองผู้ว่าราชการจังหวัด`), path)
-    t.is((await clerk.post(path, {...typed, confirmed: digestOf(question)})).status, 303, path)
-  }
+  for (const [path, typed] of forms) t.is((await clerk.post(path, {...typed, confirmed: 'none'})).status, 303, path)
   const byHead = gridOf([name, 'กิจ', '19/1/70', '', '', 'คลัง จังหวัด'])
   t.is((await clerk.post(leaveGridPath, {...byHead, confirmed: 'none'})).status, 303)
-  const byDeputy = {decidedByName: deputyName, signedAs: 'governor'}
+  const byDeputy = {decidedByName: deputyName, signedAs: null}
   const leaves = await stored()
   t.like(leaves, [byDeputy, byDeputy, {decidedByName: headName, signedAs: 'head'}, byDeputy])
   const {text} = await clerk.get(`${leavePath(leaves[0]!.id)}/print`)

@@ -5,7 +5,7 @@ import {identifySigner, signerWidget} from '#services/signatures'
 import type {Day} from '#thai'
 import {type Ctx, listDistantDateQuestions, parseFormInput, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
-import {listLeaveSignerQuestions, loadLeaveSigningAuthority} from '../approver-signature.ts'
+import {loadLeaveSigningAuthority} from '../approver-signature.ts'
 import {assessLeaveRequest, formatLeaveSpan} from '../count.page.ts'
 import {countLeaveDaysIfKnown, firstHalfDayIndex, isConflictingLeave, withLeaveInterruptions} from '../days.ts'
 import {listLeaveQuestions, withApprovedLeave} from '../effects.ts'
@@ -80,9 +80,12 @@ async function checkApprover(
 ) {
   const {decidedOn = today, signedAs = null} = row.input
   const typing = {...deps, actor: ctx.state.caller.actor}
-  const t = translator(ctx.state.lang)
-  const leave = {officialId: person.id, unitId: person.unitId, approver, signedAs}
-  const power = await loadLeaveSigningAuthority(typing, leave)
+  const power = await loadLeaveSigningAuthority(typing, {
+    officialId: person.id,
+    unitId: person.unitId,
+    approver,
+    signedAs,
+  })
   if (row.problems.some(({field}) => field === 'decidedByName')) return
   if (!row.input.decidedByName) row.proposed = (await signerWidget(typing, power, decidedOn)).initial
   const name = row.input.decidedByName ?? row.proposed
@@ -93,11 +96,9 @@ async function checkApprover(
   row.input.decidedByName = name
   const {problem} = await identifySigner(typing, power, name, decidedOn)
   if (problem) row.problems.push({field: 'decidedByName', message: problem})
-  const questions = await listLeaveSignerQuestions(typing, leave, {decidedByName: name, decidedOn})
-  row.questions.push(...questions.map(({key, values}) => t(key, values)))
   // A proposal that the page has not shown, as without JavaScript, must be confirmed.
   if (row.proposed && ctx.state.body[`basis:${rowField('decidedByName', row.key)}`] !== row.proposed)
-    row.questions.push(t('leaveGrid.proposed', {approver: name, name: person.name}))
+    row.questions.push(translator(ctx.state.lang)('leaveGrid.proposed', {approver: name, name: person.name}))
 }
 
 /** Completes a row with its figures, errors and questions. Returns the profile that the person's next row starts from. */
