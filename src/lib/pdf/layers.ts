@@ -13,7 +13,7 @@ import {
   readPdfString,
 } from './objects.ts'
 
-export const hasLayers = (pdf: PDFDocument): boolean => getPdfEntry(pdf.catalog, 'OCProperties') !== undefined
+const hasLayers = (pdf: PDFDocument): boolean => getPdfEntry(pdf.catalog, 'OCProperties') !== undefined
 
 /**
  * Whether optional PDF content is visible when the file is opened. Accepts a single layer, a membership dictionary (a

@@ -1,24 +1,18 @@
-// Reads a PDF's text for the search. Thai comes out of PDFs with flaws that depend on the program which wrote them.
+// Reads all of a PDF's text, shown or not. Thai comes out of PDFs with flaws that depend on the program which wrote them.
 import type {PDFDocument, PDFPage} from '@cantoo/pdf-lib'
 import {getDocumentProxy} from 'unpdf'
 import {cleanText, replacePrivateUseCharacters} from '#thai'
-import {pdfLimits} from './book.ts'
 import {decodePageContent} from './objects.ts'
 
 type Item = {str: string; hasEOL: boolean} | {type: string; tag?: string}
 
 /** Extracts a PDF's text, ending each page with a form feed. `source` is the same file, already opened with pdf-lib. */
-export async function extractPdfText(
-  bytes: Uint8Array,
-  source: PDFDocument,
-  maxCharacters = pdfLimits.characters,
-): Promise<string> {
+export async function extractPdfText(bytes: Uint8Array, source: PDFDocument): Promise<string> {
   const pdf = await getDocumentProxy(bytes.slice(), {verbosity: 0})
   let text = ''
   for (const [at, page] of source.getPages().slice(0, pdf.numPages).entries()) {
-    if (text.length >= maxCharacters) break
     const {items} = await (await pdf.getPage(at + 1)).getTextContent({includeMarkedContent: true})
-    text += `${cleanExtractedText(pageText(items, page).slice(0, maxCharacters - text.length - 1))}\f`
+    text += `${cleanExtractedText(pageText(items, page))}\f`
   }
   await pdf.loadingTask.destroy()
   return text
@@ -60,7 +54,7 @@ function pageText(items: readonly Item[], page: PDFPage): string {
   return text
 }
 
-const cleanExtractedText = (text: string) =>
+export const cleanExtractedText = (text: string) =>
   cleanText(
     replacePrivateUseCharacters(text)
       .replace(/\p{Cc}/gu, ' ')

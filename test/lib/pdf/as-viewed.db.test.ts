@@ -215,7 +215,7 @@ test('hidden layers are left out of the merged pages and the extracted text, acc
   const words = (page: string) => page.replace(/\s/g, '')
   t.deepEqual(
     (await examined(...files)).map((found) => 'text' in found && words(found.text)),
-    ['Awhole', 'BNotApart'],
+    ['Awhole', 'BNotApartstamp'],
   )
   t.deepEqual((await extractPdfPages(await bound(...files))).map(words), ['Awhole', 'BNotApartstamp'])
 })

@@ -3,6 +3,7 @@ import test from 'ava'
 import {Document, Packer, Paragraph, Table, TableCell, TableRow} from 'docx'
 import * as fc from 'fast-check'
 import {type FlowPages, readFlowInWorker} from '#lib/pdf'
+import {examinePdfOrPicture} from '#lib/pdf/examine.ts'
 import {readPdfFlow} from '#lib/pdf/flow/pdf.ts'
 import {readWordFlow} from '#lib/pdf/flow/word.ts'
 import {createPdfKitDocument, drawTextLine, finishPdfDocument, measureTextWidth} from '#lib/pdf/typeset.ts'
@@ -20,7 +21,7 @@ const print = ([page]: FlowPages) =>
         ),
   ) ?? null
 
-async function readDrawing(content: string, edit = (_page: PDFPage) => {}) {
+async function draw(content: string, edit = (_page: PDFPage) => {}) {
   const file = await PDFDocument.create()
   const page = file.addPage([600, 800])
   page.node.setFontDictionary(PDFName.of('F'), (await file.embedFont(StandardFonts.Helvetica)).ref)
@@ -29,7 +30,14 @@ async function readDrawing(content: string, edit = (_page: PDFPage) => {}) {
     page.node.setExtGState(PDFName.of(name), file.context.obj({ca}))
   page.node.addContentStream(file.context.register(file.context.stream(content)))
   edit(page)
-  return print(await readPdfFlow(await file.save()))
+  return new Uint8Array(await file.save())
+}
+
+const readDrawing = async (...drawing: Parameters<typeof draw>) => print(await readPdfFlow(await draw(...drawing)))
+
+async function readForSearch(content: string) {
+  const result = await examinePdfOrPicture({kind: 'pdf', bytes: await draw(`${heading} ${content}`)})
+  return result.outcome === 'pages' ? result.text : result.outcome
 }
 
 const text = (words: string, x = 70, y = 600, size = 12) => `BT /F ${size} Tf ${x} ${y} Td (${words}) Tj ET`
@@ -53,8 +61,10 @@ test('text that a reader of the PDF cannot see is left out', async (t) => {
     clipped: `0 0 9 9 re W n ${salary}`,
     'in a description': `/Span <</ActualText (Malee earns 45000)>> BDC ${text(' ')} EMC`,
   }
-  for (const [name, content] of Object.entries(hidden))
+  for (const [name, content] of Object.entries(hidden)) {
     t.deepEqual(await readDrawing(`${heading} ${content}`), ['Report'], name)
+    t.is(await readForSearch(content), 'Report\f', name)
+  }
   t.deepEqual(await readDrawing(`${heading} ${salary}`, (page) => page.setCropBox(0, 650, 600, 150)), ['Report'])
   const hideLayer = ({doc: {context, catalog}, node}: PDFPage) => {
     const layer = context.register(context.obj({Type: 'OCG'}))
@@ -62,6 +72,25 @@ test('text that a reader of the PDF cannot see is left out', async (t) => {
     node.Resources()?.set(PDFName.of('Properties'), context.obj({L: layer}))
   }
   t.deepEqual(await readDrawing(`${heading} /OC /L BDC ${salary} EMC`, hideLayer), ['Report'])
+})
+
+test('the search gets the recognised text of a scan and all text that shows, but none that is covered', async (t) => {
+  const scan = 'q 600 0 0 800 0 0 cm /Photo Do Q'
+  const shown = {
+    plain: salary,
+    'white on black': `${box} 1 g ${salary}`,
+    'over a scan': `${scan} 3 Tr ${salary}`,
+    'transparent over a scan': `${scan} /Clear gs ${salary}`,
+    'behind a scan': `${salary} ${scan}`,
+    'invisible behind a scan': `3 Tr ${salary} ${scan}`,
+    turned: `0 1 -1 0 800 0 cm ${salary}`,
+    'in separate words': `${text('Malee')} ${text('earns', 110)} ${text('45000', 70, 580)}`,
+  }
+  for (const [name, content] of Object.entries(shown))
+    t.is(await readForSearch(content), 'Report Malee earns 45000\f', name)
+  for (const content of [`${salary} ${box}`, `${scan} 3 Tr ${salary} ${box}`, `1 g 2 Tr 0.3 w ${salary}`])
+    t.is(await readForSearch(content), 'Report\f', content)
+  t.is(await readForSearch(`${salary} 1 g 137 595 40 18 re f`), 'Report Malee earns\f')
 })
 
 test('a page whose text may be hidden, or would read differently, is shown as the original', async (t) => {

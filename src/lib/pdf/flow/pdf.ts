@@ -18,7 +18,7 @@ const maxPictureShare = 0.08
 const sizeOf = ([left, bottom, right, top]: Box) => (right - left) * (top - bottom)
 
 /** PDF.js reports only the tag of marked content, so each `ActualText` is moved into its tag. */
-function moveActualTextsToTags({context}: PDFDocument): void {
+export function moveActualTextsToTags({context}: PDFDocument): void {
   function rewrite({operator, text}: {operator: string; text: string}): string {
     const start = operator === 'BDC' && text.includes('/ActualText') ? text.indexOf('<<') : -1
     if (start < 0) return text

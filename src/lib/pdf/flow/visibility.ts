@@ -10,7 +10,7 @@ const minClearSize = 4.5
 /** Larger characters are a watermark or an ornament, and may cover others. */
 const maxSize = 60
 /** PDF's text rendering modes. */
-const textModes = {fill: 0, invisible: 3}
+export const textModes = {fill: 0, invisible: 3}
 
 export const boxesMeet = (a: Box, b: Box): boolean => a[0] <= b[2] && b[0] <= a[2] && a[1] <= b[3] && b[1] <= a[3]
 

@@ -11,7 +11,7 @@ const maxTextSize = 60
 /** The areas of a page are looked up by horizontal bands of this many points. */
 const bandHeight = 10
 
-const isInBox = ([left = 0, bottom = 0, right = 0, top = 0]: number[], [x, y]: Point) =>
+export const isInBox = ([left = 0, bottom = 0, right = 0, top = 0]: number[], [x, y]: Point) =>
   x >= left && x <= right && y >= bottom && y <= top
 
 export function isInOutline({polygons, isEvenOdd, box}: Outline, point: Point): boolean {
@@ -26,10 +26,11 @@ export function isInOutline({polygons, isEvenOdd, box}: Outline, point: Point): 
   return (isEvenOdd ? winding % 2 : winding) !== 0
 }
 
-function createConcealmentTest(areas: readonly Area[]): (character: Character) => boolean {
+/** Returns a function that lists the areas at a point, from the bottom up. */
+export function createAreaLookup(areas: readonly Area[]) {
   const bands = new Map<number, (Area & {order: number})[]>()
   const ordered = areas.map((area, order) => ({...area, order}))
-  const listAreasAt = (point: Point) =>
+  return (point: Point) =>
     bands
       .getOrInsertComputed(Math.floor(point[1] / bandHeight), (band) =>
         ordered.filter(({outlines}) =>
@@ -37,17 +38,24 @@ function createConcealmentTest(areas: readonly Area[]): (character: Character) =
         ),
       )
       .filter(({outlines}) => outlines.every((outline) => isInOutline(outline, point)))
+}
+
+/** Whether ink that was drawn after `areasBefore` areas is covered by one of the areas `here`, or has their colour. */
+export function isConcealed(here: readonly (Area & {order: number})[], ink: string, areasBefore: number): boolean {
+  // A picture does not count as a cover, because scanners put the recognised text behind the scan.
+  const isCovered = here.some((area) => area.order >= areasBefore && area.colour !== unknownColour)
+  return isCovered || hasNoContrast({text: ink, fill: here.findLast(({order}) => order < areasBefore)?.colour})
+}
+
+function createConcealmentTest(areas: readonly Area[]): (character: Character) => boolean {
+  const listAreasAt = createAreaLookup(areas)
   return ({points, colour, mode, size, clips, areasBefore}) =>
     size <= maxTextSize &&
     points.every((point) => {
-      const here = listAreasAt(point)
-      // A picture does not count as a cover, because scanners put the recognised text behind the scan.
-      const isCovered = here.some((area) => area.order >= areasBefore && area.colour !== unknownColour)
-      const fill = here.findLast(({order}) => order < areasBefore)?.colour
       // The other modes draw an outline, or the invisible text that recognition adds to a scan.
       const text = mode === 0 ? colour : unknownColour
       // A spreadsheet clips text that is too long for its cell.
-      return (isCovered || hasNoContrast({text, fill})) && clips.every((clip) => isInOutline(clip, point))
+      return isConcealed(listAreasAt(point), text, areasBefore) && clips.every((clip) => isInOutline(clip, point))
     })
 }
 

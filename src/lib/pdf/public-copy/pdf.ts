@@ -130,7 +130,7 @@ export async function copyPdf(file: Buffer, findings: Findings): Promise<Uint8Ar
   const copy = await flattenPdf(source)
   for (const [at, page] of pages.entries()) copyLinks(page, copy.getPage(at), findings)
   const bytes = await copy.save()
-  findings.search(await extractPdfText(bytes, copy, Number.POSITIVE_INFINITY))
+  findings.search(await extractPdfText(bytes, copy))
   await refuseInvisibleText(copy, findings)
   return bytes
 }
