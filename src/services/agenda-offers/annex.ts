@@ -20,8 +20,34 @@ export function parseAnnex(stored: string | null | undefined): AgendaAnnex {
   return {head, rows}
 }
 
-/** Returns a stored table with its rows numbered. */
+/** An old and a new column are shown as one if at most this share of their rows differs. */
+const maxChangedShare = 1 / 3
+
+function describeChange(old: string, next: string): string {
+  if (old === next) return old
+  if (old === '-') return `${next} (ใหม่)`
+  return next === '-' ? `${old} (เดิม)` : `จาก ${old} เป็น ${next}`
+}
+
+/** Puts each new column (ใหม่) beside its old one (เดิม), or merges the two. A column begins with its heading. */
+function pairColumns(columns: readonly string[][]): string[][] {
+  const find = (heading: string) => columns.find(([first]) => first === heading)
+  return columns.flatMap((column) => {
+    const [heading = '', ...cells] = column
+    const [, subject, side] = /^(.+)(เดิม|ใหม่)$/.exec(heading) ?? []
+    const next = subject && find(`${subject}เดิม`) && find(`${subject}ใหม่`)
+    if (!next) return [column]
+    if (side === 'ใหม่') return []
+    const merged = cells.map((old, at) => describeChange(old, next[at + 1] ?? '-'))
+    const changed = merged.filter((text, at) => text !== cells[at])
+    return changed.length > cells.length * maxChangedShare ? [column, next] : [[subject, ...merged]]
+  })
+}
+
+/** Returns a stored table as it is shown: with its rows numbered, and without repeating what does not change. */
 export function formatAnnex(stored: string | null | undefined): string | null {
   const {head, rows} = parseAnnex(stored)
-  return serializeAnnex({head: ['ที่', ...head], rows: rows.map((cells, at) => [String(at + 1), ...cells])})
+  const columns = pairColumns(head.map((heading, at) => [heading, ...rows.map((cells) => cells[at] ?? '')]))
+  const readRow = (at: number) => columns.map((column) => column[at] ?? '')
+  return serializeAnnex({head: ['ที่', ...readRow(0)], rows: rows.map((_, at) => [String(at + 1), ...readRow(at + 1)])})
 }

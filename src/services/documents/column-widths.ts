@@ -60,8 +60,20 @@ const longestName = (names: readonly string[] = []): number =>
 
 const longestNamePart = (names: readonly string[] = []): number => longestName(names.flatMap((name) => name.split(' ')))
 
-/** The width, in letters, that a table needs so that no number, first name or surname is broken. */
-export const calculateMinTableWidth = (columns: TableTexts['columns'], names: TableTexts['names'] = []): number =>
+/** The widths, in letters, that names must leave to a column of long text: if possible, and at the least. */
+export const textColumnWidths = {comfortable: 20, readable: 12}
+
+const hasNames = (names: TextsByColumn): boolean => names.some((column) => column.length > 0)
+
+/** The width that a column's text claims against names. A short text claims only enough to fit on two lines. */
+const reserveForText = (texts: readonly string[], letters: number): number =>
+  Math.min(letters, maxTextWidth(texts.slice(1).flatMap((text) => text.split('\n'))) / 2)
+
+/**
+ * The width, in letters, that a table needs so that no number, first name or surname is broken, and names leave
+ * `textWidth` to each column of long text.
+ */
+export const calculateMinTableWidth = (columns: TextsByColumn, names: TextsByColumn, textWidth: number): number =>
   columns.reduce(
     (sum, texts, at) =>
       sum +
@@ -69,6 +81,7 @@ export const calculateMinTableWidth = (columns: TableTexts['columns'], names: Ta
         minColumnWidth,
         longestNumber(texts),
         longestNamePart(names[at]),
+        hasNames(names) ? reserveForText(texts, textWidth) : 0,
         Math.min(minReadableWidth, maxTextWidth(texts)),
       ),
     0,
@@ -94,20 +107,26 @@ export function calculateColumnWidths(
   padding: number,
 ): number[] {
   const widthFor = (letters: number) => Math.max(minColumnWidth, letters) * letter + padding
+  const floors = (hasNames(names) ? [textColumnWidths.comfortable, textColumnWidths.readable] : [0])
+    .map((textWidth) =>
+      columns.map((texts, at) =>
+        Math.max(longestNumber(texts), longestNamePart(names[at]), reserveForText(texts, textWidth)),
+      ),
+    )
+    .find((letters) => !hasNames(names) || letters.reduce((sum, each) => sum + widthFor(each), 0) <= width)
+  // If there is no room for all, a broken name is better than a broken amount or an unreadable text.
+  if (!floors) return calculateColumnWidths({columns, figures}, width, letter, padding)
   const needs = columns.map((texts, at) => {
     const lines = texts.flatMap((text) => text.split('\n'))
-    const number = Math.max(longestNumber(texts), longestNamePart(names[at]))
+    const floor = floors[at] ?? 0
     // Measure the widest part of each cell that cannot wrap. That is a whole line in a numeric column, and the longest
     // word elsewhere. Row 0 is the heading, which may always wrap.
     const unbroken = texts.map((text, row) =>
       figures[at] && row > 0 ? maxTextWidth(text.split('\n')) : longestWord(text),
     )
-    const least = unbroken.reduce((most, each) => Math.max(most, each), Math.max(number, longestName(names[at])))
-    return {number: widthFor(number), least: widthFor(least), most: widthFor(Math.max(least, maxTextWidth(lines)))}
+    const least = unbroken.reduce((most, each) => Math.max(most, each), Math.max(floor, longestName(names[at])))
+    return {floor: widthFor(floor), least: widthFor(least), most: widthFor(Math.max(least, maxTextWidth(lines)))}
   })
-  // If there is no room for both, a broken name is better than a broken amount.
-  if (names.length > 0 && needs.reduce((sum, need) => sum + need.number, 0) > width)
-    return calculateColumnWidths({columns, figures}, width, letter, padding)
   const least = needs.reduce((sum, need) => sum + need.least, 0)
   const most = needs.reduce((sum, need) => sum + need.most, 0)
   const shares =
@@ -123,11 +142,11 @@ export function calculateColumnWidths(
 
 /**
  * Narrows the widest columns until the table fits, when there is not enough room for each column's longest word. No
- * column becomes narrower than its longest number, first name or surname.
+ * column becomes narrower than its floor.
  */
-function shrinkToFit(needs: readonly {number: number; least: number}[], width: number): number[] {
+function shrinkToFit(needs: readonly {floor: number; least: number}[], width: number): number[] {
   const sum = (widths: number[]) => widths.reduce((all, each) => all + each, 0)
-  const upTo = (most: number) => needs.map(({number, least}) => Math.max(number, Math.min(least, most)))
+  const upTo = (most: number) => needs.map(({floor, least}) => Math.max(floor, Math.min(least, most)))
   if (sum(upTo(0)) > width) return needs.map(() => width / needs.length)
   let fits = 0
   let over = width

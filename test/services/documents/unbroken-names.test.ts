@@ -3,6 +3,8 @@ import {parseDocumentHtml} from '#services/documents'
 import {prepareDocumentForOutput} from '#services/documents/layout/output.ts'
 import {serialiseDocumentHtml} from '#services/documents/sheet-html.ts'
 import {buildWordFile} from '#services/documents/word/word.ts'
+import {cellPadding} from '#services/documents/word/word-flow.ts'
+import {estimateLetterWidth} from '#services/documents/word/word-table.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 
 function layOut(heading: string, ...cells: string[]) {
@@ -32,4 +34,19 @@ test('in Word, a name has one line if its column has room, and otherwise breaks 
   t.true((await listLines(1)).includes(`${first} ${surname}`))
   const narrow = await listLines(6)
   t.true(narrow.includes(first) && narrow.includes(surname))
+})
+
+test('in Word, names leave a column of text wide enough to read, in smaller type if necessary', async (t) => {
+  const post = 'นักวิเคราะห์นโยบายและแผน สำนักงานพัฒนาสังคมและความมั่นคงของมนุษย์จังหวัดมุกดาหาร'
+  const name = 'นางสาวกาญจนาพร ศรีสุวรรณวงศ์'
+  for (const cells of [
+    [name, post, '500001', name],
+    [name, post, post, '500001', '500002', name, name],
+  ]) {
+    const xml = await readWordXml(await buildWordFile(layOut('ผู้เบิก', ...cells), 'ก'))
+    const [, width = 0] = Array.from(xml.matchAll(/<w:gridCol w:w="(\d+)"/g), ([, each]) => Number(each))
+    const size = Number(/<w:tbl>.*?<w:sz w:val="(\d+)"/s.exec(xml)?.[1])
+    t.true((width - cellPadding * 2 + 1) / estimateLetterWidth(size) >= 12, `${width} twips at size ${size}`)
+    t.true(xml.includes('ศรีสุวรรณวงศ์'))
+  }
 })

@@ -5,6 +5,7 @@ import {
   calculateMinTableWidth,
   estimateNameWidth,
   estimateTextWidthInLetters,
+  textColumnWidths,
 } from '../column-widths.ts'
 import {childElements, type DocumentElement, type DocumentNode, getNodeText, hasClass} from '../elements.ts'
 import {cmToTwips, fontSizes} from '../page-setup.ts'
@@ -59,8 +60,8 @@ function breakLinesAroundNames(node: DocumentElement, letters: number): Document
 }
 
 /**
- * Converts a table to a Word block whose header repeats on every page. The font is reduced if the numbers would not
- * otherwise fit.
+ * Converts a table to a Word block whose header repeats on every page. The font is reduced if the numbers, the parts
+ * of the names and the text beside them would not otherwise fit.
  */
 export function toWordTable(node: DocumentElement, width: number, blocksOf: BlockConverter): WordBlock[] {
   const rows = childElements(node).flatMap((part) =>
@@ -75,8 +76,14 @@ export function toWordTable(node: DocumentElement, width: number, blocksOf: Bloc
   ])
   const figures = columns.map((_, at) => rows.slice(1).some(({cells}) => hasClass(cells[at] ?? '', 'number')))
   const names = columns.map((_, at) => rows.flatMap(({cells}) => listNames(cells[at])))
-  const fitting =
-    (width - columns.length * 2 * cellPadding) / calculateMinTableWidth(columns, names) / estimateLetterWidth(1)
+  const sizeFor = (textWidth: number) =>
+    (width - columns.length * 2 * cellPadding) /
+    calculateMinTableWidth(columns, names, textWidth) /
+    estimateLetterWidth(1)
+  const fitting = Math.min(
+    sizeFor(textColumnWidths.readable),
+    Math.max(fontSizes.dense, sizeFor(textColumnWidths.comfortable)),
+  )
   const usual = hasClass(node, 'schedule-sheet') || hasClass(node, 'annex-sheet') ? fontSizes.dense : fontSizes.table
   const largest = hasClass(node, 'figures-sheet') ? fontSizes.figures : usual
   const size = Math.max(fontSizes.smallest, Math.min(largest, Math.floor(fitting)))

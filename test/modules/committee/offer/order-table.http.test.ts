@@ -142,6 +142,7 @@ test('the order’s table is wherever its item is read, without pay, and a recus
   for (const path of [item, `${meeting}/minutes`, ...sheets]) {
     const html = await main(reader, path)
     t.regex(html, row, path)
+    t.notRegex(html, /ตำแหน่งและสังกัดใหม่/, path)
     t.notRegex(html, pay, path)
     t.notRegex(html, /นายสาม/, path)
     t.notRegex(await main(recused, path), /ก้าวหน้า/, path)
