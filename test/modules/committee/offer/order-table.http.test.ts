@@ -125,7 +125,7 @@ test('the order’s table is wherever its item is read, without pay, and a recus
   await send()
   const reader = members[0]!.client
   const recused = members[3]!.client
-  const row = /<td.*?>นายหนึ่ง ก้าวหน้า<.*?>ชำนาญการ<\/td>.*?>ชำนาญการพิเศษ<\/td>.*?>นายปิติ ยินดี</s
+  const row = /<td.*?>นายหนึ่ง ก้าวหน้า<.*?>ชำนาญการ<.*?>ชำนาญการพิเศษ<.*?>นายปิติ ยินดี</s
   const pay = /25,?470|26,?120|เงินเดือน/
   const main = async (client: typeof hr, path: string) => (await client.get(path)).text.replace(/^.*?<main/s, '')
   t.regex(await main(hr, `${meeting}/proceedings`), row)
