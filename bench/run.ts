@@ -16,6 +16,7 @@ const measures = [
   'officials-list',
   'staff-lists',
   'reports',
+  'bulk-actions',
   'api',
   'dockets',
   'matters',

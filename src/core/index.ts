@@ -24,7 +24,14 @@ export {getActiveIdentityProvider, type IdentityProvider} from './config/provide
 export type {ReasonOnlyInput, RunnableCorrection} from './corrections.ts'
 export {awaitAll} from './db/await-all.ts'
 export {batchLookups} from './db/batch-lookups.ts'
-export {awaitPipelinedStatements, inBatches, prefetchNext, readInBatches, yieldToEventLoop} from './db/batches.ts'
+export {
+  awaitPipelinedStatements,
+  inBatches,
+  mapInBatches,
+  prefetchNext,
+  readInBatches,
+  yieldToEventLoop,
+} from './db/batches.ts'
 export {createBucketIndex, sumByteLengths, type TrigramTable} from './db/bucket-index.ts'
 export type {SortedBucketNumbers} from './db/buckets.ts'
 export {cached, readWithoutDependencies, runReadOnlyRequest} from './db/cache.ts'

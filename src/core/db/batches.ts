@@ -21,6 +21,16 @@ export async function readInBatches<Key, Row>(
   return batches.flat()
 }
 
+/** Maps many items one after another, and lets other requests run after each 100. */
+export async function mapInBatches<T, U>(items: readonly T[], map: (item: T, at: number) => U): Promise<Awaited<U>[]> {
+  const results: Awaited<U>[] = []
+  for (const [at, item] of items.entries()) {
+    if (at % 100 === 99) await yieldToEventLoop()
+    results.push(await map(item, at))
+  }
+  return results
+}
+
 /** Adds up the characters of the texts and the bytes of the binary values among a statement's values. */
 export const sumValueLengths = (values: readonly unknown[]): number =>
   values.reduce<number>((sum, it) => sum + (typeof it === 'string' || it instanceof Uint8Array ? it.length : 0), 0)

@@ -2,6 +2,7 @@
 
 import {hash, randomBytes} from 'node:crypto'
 import {type Keys, newId, readJson} from '#lib'
+import {mapInBatches} from '../db/batches.ts'
 import {insertMany, insertRowWithCachedSql} from '../db/cached-insert.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import {columnContains} from '../db/dialect.ts'
@@ -19,7 +20,7 @@ export async function appendEvents(
   origin: EventOrigin,
   newEvents: NewEvent[],
 ): Promise<EventTable[]> {
-  const made = newEvents.map((newEvent) => buildEventRows(keys, origin, newEvent))
+  const made = await mapInBatches(newEvents, (newEvent) => buildEventRows(keys, origin, newEvent))
   const payloads = made.flatMap((each) => (each.payload ? [each.payload] : []))
   const [only] = made
   if (only && made.length === 1) {

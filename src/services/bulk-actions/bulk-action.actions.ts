@@ -1,6 +1,6 @@
 // Plans a bulk action, and writes it only if the plan is still the one that the user has seen.
 import {hash} from 'node:crypto'
-import {type Caller, type Deps, type Reader, type Tx, transact, translator} from '#core'
+import {type Caller, type Deps, type Reader, type Translate, type Tx, transact, translateTerms, translator} from '#core'
 import {conflict, forbidden} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {type BulkAction, type BulkContext, type BulkOutcome, listBulkActions} from '#services/lists'
@@ -43,6 +43,14 @@ export async function loadSelectedRows(action: BulkAction, context: BulkContext,
   return ids.flatMap((id) => rows.get(id) ?? [])
 }
 
+/** Translates the stored terms among a message's values. The page cannot do so in a sentence that quotes Thai. */
+const withTranslatedTerms =
+  ({t, lang}: BulkContext): Translate =>
+  (key, values) => {
+    const translate = (value: string | number) => (typeof value === 'string' ? translateTerms(value, lang) : value)
+    return t(key, values && Object.fromEntries(Object.entries(values).map(([name, value]) => [name, translate(value)])))
+  }
+
 export function planBulkAction(
   action: BulkAction,
   context: BulkContext,
@@ -50,7 +58,12 @@ export function planBulkAction(
   request: BulkRequest,
 ) {
   const rowInputs = new Map(request.rows.map((row) => [row.key, row]))
-  return action.plan(context, rows, request.input, (id) => rowInputs.get(id) ?? {})
+  return action.plan(
+    {...context, t: withTranslatedTerms(context)},
+    rows,
+    request.input,
+    (id) => rowInputs.get(id) ?? {},
+  )
 }
 
 /**

@@ -84,3 +84,22 @@ test('each official is nominated for the next class once, and another class need
     {officialId: newcomer.id, family: 'medal', ground: 'นับเวลาราชการทหาร'},
   ])
 })
+
+test('the form proposes no places, and offers no full course and no result before a course ends', async (t) => {
+  const {deps, hr, official} = await setUpPersonnelOrderOffice(t)
+  const coming = {startsOn: '1/6/2570', endsOn: '2/6/2570'}
+  for (const course of [{title: 'ก', places: '1'}, {title: 'ข'}, {title: 'ค', ...coming}])
+    await hr.post('/duties/development/courses/new', {...pastCourse, ...course})
+  const ids = (await deps.db.selectFrom('course').select('id').orderBy('title').execute()).map(({id}) => id)
+  await (await (await openBulkAction(hr, recordCourse, [official.id])).preview({courseId: ids[0] ?? ''})).confirm()
+  const {text} = await hr.get(`${recordCourse}?ids=${official.id}`)
+  const tagWith = (attribute: string) => text.match(new RegExp(`<[^>]*${attribute}[^>]*>`))?.[0] ?? ''
+  t.deepEqual(
+    {
+      places: tagWith('name="places"').match(/value="(.*?)"/)?.[1],
+      offered: ids.map((id) => tagWith(`value="${id}"`) !== ''),
+      withResult: ids.map((id) => tagWith('value="passed"').includes(id)),
+    },
+    {places: '', offered: [false, true, true], withResult: [false, true, false]},
+  )
+})

@@ -1,16 +1,16 @@
 // Adds the officials who are ticked in a list to a course, with their result if the course is over.
 import {z} from 'zod'
-import {can, canSome} from '#core'
+import {can, canSome, mapInBatches, yieldToEventLoop} from '#core'
 import {forbidden, invalid, invalidField, type Problem, pluckIds, Refusal} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {onOfficials, type SelectedOfficial} from '#modules/personnel'
 import {type BulkContext, defineBulkAction} from '#services/lists'
-import {field, type Input, parseFields} from '#web'
+import {buildTranslatedOptions, field, type Input, parseFields} from '#web'
 import {buildFieldError} from '#web/fields'
 import {assertDevelopmentYearOpen, isDevelopmentYearClosed} from '../year/year.ts'
 import * as act from './course.actions.ts'
 import {courseDatesAndPlaces} from './course.invariants.ts'
-import {listCourseParticipants, listCoursesWithAttendance} from './course.store.ts'
+import {listCourseParticipants, listCoursesWithAttendance, loadCoursesWithOccupiedPlaces} from './course.store.ts'
 import {
   coursePath,
   courseResults,
@@ -33,12 +33,13 @@ const newCourseFields = Object.fromEntries(
 )
 
 const fields = {
-  courseId: field.reference({label: 'course.one'}),
+  courseId: field.reference({label: 'course.one', help: true}),
   ...newCourseFields,
   result: field.select(finalResults, 'course.result', {
     label: 'course.field.result',
     optional: true,
     blank: 'course.result.named',
+    help: 'course.problem.notOver',
   }),
   cost: field.money(
     {zero: true},
@@ -82,15 +83,15 @@ async function validateCourseAndResult(input: Partial<Entered>, context: BulkCon
   }
 }
 
-async function listCourseOptions({db, ability, t}: BulkContext) {
-  const options = []
+/** Lists the courses that can take another participant. */
+async function listOpenCourses({db, ability}: BulkContext) {
+  const open = []
   const uncancelled = (await listCoursesWithAttendance(db, ability)).filter(({state}) => state !== 'cancelled')
   for (const [year, group] of Map.groupBy(uncancelled, ({fiscalYear}) => fiscalYear))
-    if (!(await isDevelopmentYearClosed(db, group[0]?.unitId ?? '', year)))
-      options.push(
-        ...group.map(({id, title, startsOn}) => ({value: id, label: t('course.bulk.option', {title, startsOn})})),
-      )
-  return options
+    if (!(await isDevelopmentYearClosed(db, group[0]?.unitId ?? '', year))) open.push(...group)
+  const counted = open.length > 0 ? await loadCoursesWithOccupiedPlaces(db, pluckIds(open)) : []
+  const full = new Set(pluckIds(counted.filter(({named, places}) => named >= places)))
+  return open.filter(({id}) => !full.has(id))
 }
 
 export const recordCourseOfOfficials = defineBulkAction<SelectedOfficial, typeof fields, typeof rowFields>({
@@ -101,12 +102,23 @@ export const recordCourseOfOfficials = defineBulkAction<SelectedOfficial, typeof
   fields,
   rowFields: ({result}) => (result === 'passed' ? rowFields : {}),
   async widgets(context) {
-    const options = await listCourseOptions(context)
-    if (canSome(context.ability, 'edit', courseSubject))
-      return {courseId: {options: [{value: newCourse, label: context.t('course.bulk.newCourse')}, ...options]}}
-    return {...Object.fromEntries(Object.keys(fields).map((name) => [name, null])), courseId: {options}}
+    const {ability, today, t} = context
+    const open = await listOpenCourses(context)
+    const options = open.map(({id, title, startsOn}) => ({
+      value: id,
+      label: t('course.bulk.option', {title, startsOn}),
+    }))
+    if (!canSome(ability, 'edit', courseSubject))
+      return {...Object.fromEntries(Object.keys(fields).map((name) => [name, null])), courseId: {options}}
+    const onlyIf = {field: 'courseId', is: [newCourse, ...pluckIds(open.filter(({endsOn}) => endsOn <= today))]}
+    return {
+      courseId: {options: [{value: newCourse, label: t('course.bulk.newCourse')}, ...options]},
+      result: {
+        options: buildTranslatedOptions(finalResults, 'course.result', t).map((option) => ({...option, onlyIf})),
+      },
+    }
   },
-  suggest: (_, officials) => ({provider: 'own', trainingKind: 'course', places: officials.length}),
+  suggest: () => ({provider: 'own', trainingKind: 'course'}),
   check: validateCourseAndResult,
   async plan(context, officials, input, rowInputOf) {
     const {db, ability, actor, today, t} = context
@@ -115,6 +127,8 @@ export const recordCourseOfOfficials = defineBulkAction<SelectedOfficial, typeof
     const {title, startsOn, places} = course
     const existing = course.id === null ? [] : await listCourseParticipants(db, course.id)
     const named = new Set(existing.map(({officialId}) => officialId))
+    // For a former official, the check reads the whole staff in one long query.
+    await yieldToEventLoop()
     const findNomineeRefusal = await act.createNomineeCheck(context, course.unitId, startsOn, officials)
     const posts = await act.loadPositionsAtStart(context, course, result ? pluckIds(officials) : [])
     function findRefusal(official: SelectedOfficial) {
@@ -124,7 +138,7 @@ export const recordCourseOfOfficials = defineBulkAction<SelectedOfficial, typeof
         return refusal
       return officialId === actor.officialId ? 'course.bulk.ownResult' : 'refusal.forbidden'
     }
-    const refusals = officials.map(findRefusal)
+    const refusals = await mapInBatches(officials, findRefusal)
     const accepted = new Set(pluckIds(officials.filter((_, at) => refusals[at] === null)))
     const added = occupiesCoursePlace({result: result ?? 'named'}) ? accepted.size : 0
     const occupied = existing.filter(occupiesCoursePlace).length + added

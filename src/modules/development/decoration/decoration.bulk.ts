@@ -1,5 +1,5 @@
 // Nominates the officials who are ticked in a list for a royal decoration.
-import {can, canSome, type Translate} from '#core'
+import {can, canSome, mapInBatches, type Translate} from '#core'
 import {type Message, pluckIds} from '#lib'
 import {decorationNames, onOfficials, type SelectedOfficial} from '#modules/personnel'
 import {type BulkContext, defineBulkAction} from '#services/lists'
@@ -80,7 +80,7 @@ export const nominateOfficialsForDecoration = defineBulkAction<SelectedOfficial,
     const listed = await Array.fromAsync(streamDecorationRows(db, filter, year, today, pluckIds(officials)))
     const rowsByOfficial = Map.groupBy(listed, ({career}) => career.id)
     const accepted: ReturnType<typeof planNominations> = []
-    const outcomes = officials.map((official) => {
+    const outcomes = await mapInBatches(officials, (official) => {
       const {id} = official
       const refuse = (...messages: Message[]) => ({id, refusals: translateAll(messages, t)})
       const denied = findAccessRefusal(context, official)

@@ -1,5 +1,5 @@
 // Plans a new value for one field of the affiliation entries of many officials.
-import type {Reader, Tx} from '#core'
+import {mapInBatches, type Reader, type Tx} from '#core'
 import {type Message, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -23,7 +23,7 @@ export async function planAffiliationChanges(
   const entries = await loadValidEntriesByOfficial(db, pluckIds(officials), kind.name)
   const entryIds = isCorrection ? [...entries.values()].flat().map(({entryId}) => entryId) : []
   const ordered = await findEntryIdsWrittenByOrders(db, entryIds)
-  return officials.map((official) => {
+  return mapInBatches(officials, (official) => {
     const current = listEntriesAsOf(entries.get(official.id) ?? [], kind, {asOf: today, knownOn: null})[0]?.entry
     const before = isCorrection ? current : undefined
     const details = kind.fields.map(({name: key}) => ({

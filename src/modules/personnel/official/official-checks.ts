@@ -1,5 +1,5 @@
 // Checks the forms of officials against the register, for one file or many at once. Nothing here writes.
-import {can, type Reader, type Tx} from '#core'
+import {can, mapInBatches, type Reader, type Tx} from '#core'
 import {type Keys, type Message, type Problem, pluckIds} from '#lib'
 import {requiredText, zodErrorToFieldErrors} from '#web/fields'
 import {listOfficialFormConfirmations} from '../duplicate/namesake.ts'
@@ -65,7 +65,7 @@ export async function prepareOfficialCorrections(
   const linesByOfficial = Map.groupBy(lines, ({officialId}) => officialId)
   const overseers = await loadOverseers(db, today)
   const validatePosition = await resolvePositions(context, planned)
-  for (const each of planned) {
+  await mapInBatches(planned, (each) => {
     const {row, body, values, history, problems, change} = each
     each.questions = listReplacedValueQuestions(row, change.row, values.retiresOn)
     const cited = checkOverseerOrder(overseers, row, change, body)
@@ -75,7 +75,7 @@ export async function prepareOfficialCorrections(
       ...cited.problems,
     )
     each.change = withNationalId({...change, after: {...change.after, ...cited.after}}, row, values.nationalId, keys)
-  }
+  })
   const nothingChanged = [{field: '', message: {key: 'official.form.nothingChanged'}}]
   return prepared.map((each) =>
     each.change && Object.keys(each.change.after).length === 0
@@ -116,7 +116,7 @@ async function readCorrections(context: CorrectionContext, keys: Keys, forms: re
     return {...refused, problems, change: {...change, positionId: row.positionId}}
   }
 
-  return Array.fromAsync(forms, read)
+  return mapInBatches(forms, read)
 }
 
 /**

@@ -1,9 +1,9 @@
 // Corrects one field in the files of the officials who are ticked in a list.
-import {canSome, type Translate} from '#core'
+import {canSome, mapInBatches, type Translate} from '#core'
 import {invalidField, type Message} from '#lib'
 import {type BulkContext, type BulkPlan, defineBulkAction} from '#services/lists'
 import {formatBaht, isDay} from '#thai'
-import {field, type Input} from '#web'
+import {field, type Input, toUntranslatedOptions} from '#web'
 import {buildFieldError, optionalChoice} from '#web/fields'
 import {affiliationKind, planAffiliationChanges, saveAffiliationChanges} from '../entry/affiliation.plan.ts'
 import {findExceededChangeLimit} from '../import/import-moves.ts'
@@ -11,6 +11,7 @@ import {hasChangesRequiringPersonnelOrder} from '../import/import-row.ts'
 import {loadProfilesWithLeave} from '../leave/person.store.ts'
 import {validateLeaveWithinService} from '../leave/person.ts'
 import {positionLevels, positionTypes} from '../position/position-level.ts'
+import {findSharingOfficialIds} from '../position/shared-post.store.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {
   collectSectionFields,
@@ -22,11 +23,11 @@ import {
 } from './change/index.ts'
 import {findCorrectionRefusal, saveOfficialCorrections} from './official.actions.ts'
 import {onOfficials, type SelectedOfficial} from './official.bulk.ts'
-import {officialsPath, personnelTypes} from './official.ts'
+import {civilServant, officialsPath, personnelTypes} from './official.ts'
 import {type PreparedCorrection, prepareOfficialCorrections} from './official-checks.ts'
 import {loggedOfficialFields} from './official-correction.ts'
 import {readOfficialField} from './official-row.ts'
-import {isDepartedStatus, officialStatuses} from './official-status.ts'
+import {isDepartedStatus, notAppointedStatus, officialStatuses} from './official-status.ts'
 import {unusualConfirmationField} from './unusual.ts'
 
 /** The history that each field of the file belongs to, or null if the field is not dated. */
@@ -85,6 +86,7 @@ const fields = {
   orderNumber: field.text(200, {label: 'identity.removal.order', help: true, ...shownFor(...datedNames)}),
 }
 type Entered = Input<typeof fields>
+type AcceptedCorrection = Parameters<typeof saveOfficialCorrections>[1][number]
 
 /** These values differ by person. The file's form parses them. */
 const rowFields = Object.fromEntries(
@@ -146,7 +148,25 @@ async function loadLeaveWarnings({db, t}: BulkContext, prepared: readonly Prepar
   )
 }
 
+/** Finds the corrections after which the file would say that somebody else has the same position number. */
+async function loadSharedNumberWarnings({db, t}: BulkContext, accepted: readonly AcceptedCorrection[]) {
+  const moved = accepted.flatMap(({row: {id, status, positionId: former}, change: {steps, positionId}}) => {
+    const posting = steps.find(({kind}) => kind === 'posting')?.values
+    if (!posting || isDepartedStatus(status) || (positionId !== null && positionId === former)) return []
+    const {personnelType, positionNumber, unitId} = posting
+    return {id, personnelType, positionNumber, unitId, positionId}
+  })
+  const sharing = await findSharingOfficialIds(db, moved)
+  return new Map(
+    moved
+      .filter(({id}) => sharing.has(id))
+      .map(({id, positionNumber}) => [id, [t('official.notice.postShared', {number: positionNumber ?? ''})]]),
+  )
+}
+
 function listRefusals({row, values, problems}: PreparedCorrection, typedNames: FileField[], t: Translate): string[] {
+  if (typedNames[0] === 'positionLevel' && row.personnelType !== civilServant)
+    return [t('official.bulk.noLevel', {category: row.personnelType})]
   if (typedNames.every((name) => values[name] === readOfficialField(row, name))) return [t(alreadySet.key)]
   return problems
     .filter(({field, confirmedBy}) => !confirmedBy && field !== unusualConfirmationField)
@@ -176,7 +196,7 @@ async function planFileField(
     [`${kind}Since`]: since ?? '',
     orderNumber: orderNumber ?? '',
   }
-  const forms = officials.map((row) => ({
+  const forms = await mapInBatches(officials, (row) => ({
     row,
     body: {...toOfficialFormValues(row, 'th'), ...post, ...timing, [name]: valueFor(row.id)} as OfficialFormBody,
   }))
@@ -184,15 +204,15 @@ async function planFileField(
   const directory = await unitDirectory(db)
   const leaveWarnings = await loadLeaveWarnings(context, prepared)
   const typedNames = [name, ...Object.keys(post)] as FileField[]
-  const outcomes = prepared.map((each) => ({
+  const refusals = await mapInBatches(prepared, (each) => listRefusals(each, typedNames, t))
+  const accepted = prepared.flatMap(({row, change}, at) => (change && !refusals[at]?.length ? {row, change} : []))
+  const numberWarnings = await loadSharedNumberWarnings(context, accepted)
+  const outcomes = await mapInBatches(prepared, (each, at) => ({
     id: each.row.id,
     change: describeCorrection(each, directory, t),
-    warnings: [...listWarnings(each, t), ...(leaveWarnings.get(each.row.id) ?? [])],
-    refusals: listRefusals(each, typedNames, t),
+    warnings: [...listWarnings(each, t), ...[leaveWarnings, numberWarnings].flatMap((of) => of.get(each.row.id) ?? [])],
+    refusals: refusals[at] ?? [],
   }))
-  const accepted = prepared.flatMap(({row, change}, at) =>
-    change && !outcomes[at]?.refusals.length ? {row, change} : [],
-  )
   const moved = accepted.filter(({change}) =>
     hasChangesRequiringPersonnelOrder(Object.entries(change.before).map(([field, before]) => ({field, before}))),
   )
@@ -215,7 +235,7 @@ async function planAffiliationField(
   )
   const format = (text: unknown) => (text && name === 'administration' ? t(`entry.value.administration.${text}`) : text)
   return {
-    outcomes: planned.map(({official, oldValue, problems}) => ({
+    outcomes: await mapInBatches(planned, ({official, oldValue, problems}) => ({
       id: official.id,
       change: describeChange(t(labelOf(name)), format(oldValue), format(value)),
       refusals: translateAll(problems, t),
@@ -238,9 +258,15 @@ export const correctFieldOfOfficials = defineBulkAction<SelectedOfficial, typeof
   rowFields: ({field: chosen}) => Object.fromEntries(Object.entries(rowFields).filter(([name]) => name === chosen)),
   widgets: async ({db, ability}) => ({
     unitId: {options: officialUnitOptions({ability, directory: await unitDirectory(db)}, null)},
+    status: {
+      optional: false,
+      options: toUntranslatedOptions(officialStatuses).map((option) =>
+        option.value === notAppointedStatus ? {...option, onlyIf: {field: 'manner', is: ['correction']}} : option,
+      ),
+    },
     positionType: {help: 'official.bulk.help.positionType'},
     ...Object.fromEntries(
-      ['text', 'personnelType', 'status', 'administration', 'manner'].map((name) => [name, {optional: false}]),
+      ['text', 'personnelType', 'administration', 'manner'].map((name) => [name, {optional: false}]),
     ),
   }),
   check({field: name = '', manner, since, ...input}) {

@@ -1,6 +1,6 @@
 // Works out who will hold each position once the issued orders have been applied. An order whose effect is held does
 // not count.
-import {type Reader, type RecordedEvent, readInBatches} from '#core'
+import {mapInBatches, type Reader, type RecordedEvent, readInBatches} from '#core'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {atWorkStatus, leftServiceStatus} from '../official/official-status.ts'
@@ -125,7 +125,7 @@ export async function loadExpectedHoldings(db: Reader, ids: readonly string[], a
   const arriving = moves.filter(({positionId}) => wanted.has(positionId ?? '')).map(({line}) => line.officialId)
   const byOfficial = Map.groupBy(moves, ({line}) => line.officialId)
   const isStanding = ({id}: {id: string}) => !undoneRowIds.has(id)
-  const holdings = (await loadHolderHistories(db, ids, arriving)).flatMap((history) => {
+  const holdings = await mapInBatches(await loadHolderHistories(db, ids, arriving), (history) => {
     const own = byOfficial.get(history.officialId) ?? []
     const until = cancelledOn.get(history.officialId)
     const rows = {postings: history.postings.filter(isStanding), statuses: history.statuses.filter(isStanding)}
@@ -135,7 +135,7 @@ export async function loadExpectedHoldings(db: Reader, ids: readonly string[], a
       ...(until ? endHoldingsOn(listHoldingsAfterMoves(history, own), until) : []),
     ]
   })
-  return groupHoldingsByPosition(holdings, ids)
+  return groupHoldingsByPosition(holdings.flat(), ids)
 }
 
 /**

@@ -1,7 +1,6 @@
 import {
   type Ability,
   entity,
-  inBatches,
   insertMany,
   preventIndexUse,
   type Reader,
@@ -178,18 +177,17 @@ export type LatestOfficialHistoryStartDates = Partial<Record<OfficialHistoryKind
  */
 export async function loadLatestHistoryStartDates(db: Reader, ids: string[], kinds: readonly OfficialHistoryKind[]) {
   const found = new Map<string, LatestOfficialHistoryStartDates>()
-  for (const kind of kinds)
-    await inBatches(ids, async (batch) => {
-      const rows = await db
+  for (const kind of kinds) {
+    const rows = await readInBatches(ids, (batch) =>
+      db
         .selectFrom(officialHistoryTables[kind])
         .select(({fn}) => ['officialId', fn.max('validFrom').as('last')])
         .where('officialId', 'in', batch)
         .where('supersededAt', 'is', null)
-        .groupBy('officialId')
-        .execute()
-      for (const {officialId, last} of rows)
-        found.set(officialId, {...found.get(officialId), [kind]: last as Day | null})
-    })
+        .groupBy('officialId'),
+    )
+    for (const {officialId, last} of rows) found.set(officialId, {...found.get(officialId), [kind]: last as Day | null})
+  }
   return found
 }
 

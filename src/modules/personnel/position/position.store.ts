@@ -14,6 +14,7 @@ import {
   searchKeyMatchesWords,
   visible,
   type Writer,
+  yieldToEventLoop,
 } from '#core'
 import {newId} from '#lib'
 import {bangkokDay, type Day} from '#thai'
@@ -197,13 +198,11 @@ type HolderHistory = {
 
 /** Loads the postings and statuses of all who were ever posted to these posts, and of the officials in `moreIds`. */
 export async function loadHolderHistories(db: Reader, ids: readonly string[], moreIds: readonly string[] = []) {
-  const officials = new Set(moreIds)
-  await inBatches([...ids], async (batch) => {
-    const rows = await everPosted(db, {ids: batch})
-    for (const {officialId} of rows) officials.add(officialId)
-  })
+  const posted = await readInBatches(ids, (batch) => ({execute: async () => [...(await everPosted(db, {ids: batch}))]}))
+  const officials = new Set([...moreIds, ...posted.map(({officialId}) => officialId)])
   const found: HolderHistory[] = []
   await inBatches([...officials], async (batch) => {
+    if (found.length > 0) await yieldToEventLoop()
     const [postings, statuses] = await Promise.all([postingRows(db, {ids: batch}), statusRows(db, {ids: batch})])
     const stated = Map.groupBy(statuses, ({officialId}) => officialId)
     for (const [officialId, own] of Map.groupBy(postings, ({officialId}) => officialId)) {

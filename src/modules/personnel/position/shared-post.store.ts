@@ -1,6 +1,7 @@
 // Finds officials who have the same post number in one department, whether or not the post is in the register.
 import {sql} from 'kysely'
 import type {Reader} from '#core'
+import {pluckIds} from '#lib'
 import {leftServiceStatus} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {mapUnitsToDepartments} from './department.ts'
@@ -42,6 +43,21 @@ const holders = (db: Reader) =>
 /** Lists the serving officials who have a position number in these units. */
 export const listPositionNumberHolders = (db: Reader, unitIds: string[]) =>
   holders(db).where('positionNumber', 'is not', null).where(homeUnit, 'in', unitIds).execute()
+
+/** Finds those who would share their position number with somebody else, once all have the new values in `moved`. */
+export async function findSharingOfficialIds(db: Reader, moved: readonly (PositionNumberHolder & {id: string})[]) {
+  const numbered = moved.filter(({positionNumber}) => positionNumber !== null)
+  if (numbered.length === 0) return new Set<string>()
+  const departments = mapUnitsToDepartments(await allUnits(db))
+  const wanted = new Set(numbered.map(({unitId}) => departments.get(unitId)))
+  const unitIds = [...departments.keys()].filter((id) => wanted.has(departments.get(id)))
+  const movedIds = new Set(pluckIds(moved))
+  const staying = (await listPositionNumberHolders(db, unitIds)).filter(({id}) => !movedIds.has(id))
+  const byKey = Map.groupBy([...numbered, ...staying], (holder) => departmentPositionKey(holder, departments))
+  const isSharing = (own: PositionNumberHolder) =>
+    byKey.get(departmentPositionKey(own, departments))?.some((other) => other !== own && holdSamePosition(own, other))
+  return new Set(pluckIds(numbered.filter(isSharing)))
+}
 
 export async function isPositionNumberShared(
   db: Reader,

@@ -13,7 +13,7 @@ import {
   readOfficialField,
   recalculateOfficialColumns,
 } from '../official-row.ts'
-import {resolveOfficialStatus, toStoredOfficialStatus} from '../official-status.ts'
+import {notAppointedStatus, resolveOfficialStatus, toStoredOfficialStatus} from '../official-status.ts'
 import type {ParsedOfficialForm} from './form.ts'
 import {
   type DatedChangeInput,
@@ -84,6 +84,12 @@ export function planOfficialCorrection(
     params.posting.manner === null && !unread.has('personnelType') && newValues.personnelType !== row.personnelType
   if (isCategoryUnexplained && !problems.some(({field}) => field === 'postingManner'))
     problems.push({field: 'postingManner', message: {key: 'official.file.mannerMissing'}})
+  if (
+    params.status.manner === 'change' &&
+    newValues.status === notAppointedStatus &&
+    steps.some(({kind}) => kind === 'status')
+  )
+    problems.push({field: 'status', message: {key: 'official.file.notAppointedSince'}})
   const later = steps.filter(({step}) => step.pending === 1 || step.isOvertaken).map(({kind}) => kind)
   if (later.includes('posting') && newValues.personnelType !== row.personnelType)
     problems.push({field: 'postingSince', message: {key: 'official.file.typeNow'}})

@@ -1,5 +1,5 @@
 // Drafts one order for the officials who are ticked in a list.
-import {can, canSome, type Translate} from '#core'
+import {can, canSome, mapInBatches, type Translate} from '#core'
 import {forbidden, type Message, newId, pluckIds} from '#lib'
 import {type BulkContext, defineBulkAction} from '#services/lists'
 import {addDays, type Day} from '#thai'
@@ -85,7 +85,8 @@ async function findEarlyPromotions({deps, db, today}: BulkContext, day: Day): Pr
     day,
   )
   const careers = await loadCivilServantCareers(db, today, day)
-  return new Set(pluckIds(careers.filter((career) => findEligibility(career)?.state === 'not-yet')))
+  const early = await mapInBatches(careers, (career) => (findEligibility(career)?.state === 'not-yet' ? career.id : []))
+  return new Set(early.flat())
 }
 
 /** Lists the day on which an order of this kind is due for each official, if the file says so. */
@@ -160,12 +161,12 @@ export const draftOrderForOfficials = defineBulkAction<SelectedOfficial, typeof 
       ...unsaved,
       ...absent,
     } as OrderTable
-    const inputs = officials.map((row) => buildLineInput(kind, row, {...input, ...rowInputOf(row.id)}))
+    const inputs = await mapInBatches(officials, (row) => buildLineInput(kind, row, {...input, ...rowInputOf(row.id)}))
     const planned = await planOrderLines(context, order, [], inputs)
     const pending = await findPendingOrdersByOfficial(db, ability, pluckIds(officials), [kind])
     const early = kind === 'promote' ? await findEarlyPromotions(context, input.effectiveOn) : null
     const directory = await unitDirectory(db)
-    const outcomes = planned.map(({line, fieldProblems, problems, warning}, at) => {
+    const outcomes = await mapInBatches(planned, ({line, fieldProblems, problems, warning}, at) => {
       const refusals = [
         ...(can(ability, 'correct', 'Official', officials[at] ?? {}) ? [] : [{key: 'refusal.forbidden'}]),
         ...fieldProblems.map(({message}) => message),

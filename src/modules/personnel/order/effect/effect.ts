@@ -1,7 +1,7 @@
 // Calculates what each entry of an order changes in a personnel file, and validates the entries before the order is
 // submitted, issued and applied.
 
-import type {Reader} from '#core'
+import {mapInBatches, type Reader} from '#core'
 import {type Message, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {civilServant} from '../../official/official.ts'
@@ -121,7 +121,9 @@ export async function validateOrderLines(
     latest: {...(undone.get(officialId)?.latest ?? latest.get(officialId)), ...(promotions.has(id) && {posting: null})},
     on,
   })
-  found.unshift(new Map(lines.map((line) => [line.id, validateLine(line, officialStateFor(line))])))
+  found.unshift(
+    new Map(await mapInBatches(lines, (line) => [line.id, validateLine(line, officialStateFor(line))] as const)),
+  )
   for (const {concerns, problems} of lineValidators)
     if (lines.some(concerns)) found.push(await problems(db, order, lines, people, replaced))
   return mergeByLine([...byLine(lines, found), ...(await listPositionObstacles(db, order, lines))])

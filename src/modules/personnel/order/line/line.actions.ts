@@ -1,6 +1,6 @@
 // Adds people to an order, one by one or many at once, and changes or removes their lines.
 
-import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
+import {type Caller, can, type Deps, mapInBatches, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
 import {loadUnitAndSubordinateIds} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
@@ -137,7 +137,7 @@ export async function validateOrderLineInputs(
   const unitIds = [...new Set(inputs.flatMap(({toUnitId}) => toUnitId ?? []))]
   const units = await loadVisibleUnitsById(db, ability, unitIds)
   const present = new Set(lines.map(({officialId}) => officialId))
-  return inputs.map(({officialId, toUnitId}) => {
+  return mapInBatches(inputs, ({officialId, toUnitId}) => {
     const problems: Problem[] = []
     const wrong = (field: string, key: string) => problems.push({field, message: {key}})
     const official = officials.get(officialId)
@@ -171,7 +171,7 @@ export async function buildOrderLineRows(
   officials: Officials,
 ): Promise<OrderLineTable[]> {
   const action = await requireOrderLineAction(db, order)
-  const lines = inputs.map((line, at) => newRow(order, action, last + at + 1, line))
+  const lines = await mapInBatches(inputs, (line, at) => newRow(order, action, last + at + 1, line))
   return fillOrderLinesFromPositions(db, await linkOrderLinesToPositions(db, lines, officials, {isNew: true}))
 }
 

@@ -1,6 +1,6 @@
 // Warnings about unusual values in order entries, shown to the people who enter, submit or sign the order.
 
-import type {Reader, Translate} from '#core'
+import {mapInBatches, type Reader, type Translate} from '#core'
 import {invalid, type Message, pluckIds} from '#lib'
 import {addDays} from '#thai'
 import {findExpectedLeaverIds} from '../../departure/departure.store.ts'
@@ -33,12 +33,13 @@ async function changesOf(db: Reader, order: OrderTable, lines: readonly OrderLin
     lines.map(({officialId}) => officialId),
   )
   const {postings, salaries} = await loadValuesBeforeOrder(db, lines, order)
-  return lines.flatMap((line) => {
+  const changes = await mapInBatches(lines, (line): Change[] => {
     const row = people.get(line.officialId)
     if (!row) return []
     const before = {...row, ...postings.get(row.id), ...salaries.get(row.id), id: row.id}
     return [{line, before, after: {...before, ...pickValuesSetByOrderLine(line, order.effectiveOn)}}]
   })
+  return changes.flat()
 }
 
 /**
@@ -97,7 +98,7 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
   const isPending = order.origin === 'own' && order.appliedAt === null && order.salaryRoundId === null
   const citesCivilServiceLaw = isPending && civilServiceLawPattern.test(order.cites ?? '')
   const mayPayLess = undoesAnotherOrder(order.kind) || penaltySubjectPattern.test(order.subject)
-  return changes.flatMap(({line, before, after}): OrderLineWarning[] => {
+  const warnings = await mapInBatches(changes, ({line, before, after}): OrderLineWarning[] => {
     const messages = findUnusualOfficialValues(before, after, order.effectiveOn).map(({message}) => message)
     if (!mayPayLess && (after.salary ?? 0) < (before.salary ?? 0)) messages.push({key: 'order.paysLess'})
     const next = later.get(line.officialId)?.find(({validFrom}) => validFrom !== order.effectiveOn)
@@ -124,6 +125,7 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
       messages.push({key: 'official.notice.postShared', values: {number: after.positionNumber ?? ''}})
     return messages.length > 0 ? [{id: line.id, place: line.place, officialId: line.officialId, messages}] : []
   })
+  return warnings.flat()
 }
 
 /**

@@ -164,3 +164,53 @@ test('a departure that cuts leave short is a warning, and can be confirmed', asy
   )
   t.is((await (await page.confirm()).confirm()).status, 303)
 })
+
+test('an unregistered number gets a warning if somebody of the department holds it or two rows take it', async (t) => {
+  const {deps, hr, treasury, other, first, second} = await setUp(t)
+  await insertOfficialFromForm(deps, 3, treasury, {firstName: 'สมปอง', positionNumber: '9003'})
+  await insertOfficialFromForm(deps, 4, other, {firstName: 'สมใจ', positionNumber: '9004'})
+  const forms = [
+    [action, 'positionNumber', {field: 'positionNumber', manner: 'correction', reason}],
+    [
+      '/personnel/orders/selection',
+      'toPositionNumber',
+      {kind: 'transfer', effectiveOn: '1/2/2570', toUnitId: treasury},
+    ],
+  ] as const
+  const cases = [
+    ['9001', '๙๐๐๑', [true, true]],
+    ['9003', '9002', [true, false]],
+    ['9004', '9002', [false, false]],
+    [second.positionNumber ?? '', first.positionNumber ?? '', [false, false]],
+  ] as const
+  for (const [path, name, typed] of forms)
+    for (const [one, another, expected] of cases) {
+      const numbers = {[`${name}-${first.id}`]: one, [`${name}-${second.id}`]: another}
+      const page = await (await openBulkAction(hr, path, [first.id, second.id])).preview({...typed, ...numbers})
+      const warned = page.rows.map((row) => row.includes('มีผู้อื่นครองอยู่ด้วย'))
+      if (path !== action && one === '9001') t.regex(page.rows[1] ?? '', /9001 ซ้ำกัน/, 'an order refuses the second')
+      else t.deepEqual([page.canConfirm, warned], [true, expected], `${path} ${one}`)
+    }
+})
+
+test('a level is refused with the true reason, which has no Thai terms on an English page', async (t) => {
+  const {deps, treasury, first, preview} = await setUp(t)
+  const employee = await insertOfficialFromForm(deps, 3, treasury, {personnelType: 'พนักงานราชการ'})
+  const typed = {field: 'positionLevel', positionLevel: 'เชี่ยวชาญ', manner: 'correction'}
+  const page = await preview(typed, [employee.id, first.id])
+  t.regex(page.rows[0] ?? '', /พนักงานราชการไม่มีประเภทตำแหน่งและระดับ/)
+  t.true(page.canConfirm)
+  await deps.db.updateTable('account').set({lang: 'en'}).execute()
+  const [row = ''] = (await preview({...typed, positionType: 'ทั่วไป'}, [first.id])).rows
+  t.regex(row, /Expert is not a valid level for the position type General/)
+  t.notRegex(row, /เชี่ยวชาญ|ทั่วไป/)
+})
+
+test('neither form changes a status to not yet appointed from a date, but a mistake can be corrected to it', async (t) => {
+  const {hr, first, preview} = await setUp(t)
+  const status = 'ยังไม่ได้บรรจุ'
+  const dated = {status, statusManner: 'change', statusSince: '1/11/2569'}
+  t.false((await preview({field: 'status', status, manner: 'change', since: '1/11/2569'})).canConfirm)
+  t.true((await preview({field: 'status', status, manner: 'correction'})).canConfirm)
+  t.is((await postOfficialCorrection(hr, first.id, dated)).status, 422)
+})
