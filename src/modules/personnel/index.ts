@@ -166,6 +166,7 @@ export {
   recordDisciplinaryOrder,
   revertDisciplinaryOrder,
 } from './order/discipline/index.ts'
+export {loadChangedResolutionTasks} from './order/draft/draft.acceptance.ts'
 export {setOrderResolutionCitation} from './order/draft/draft.actions.ts'
 export {findDraftOrderForResolution} from './order/draft/draft.offer.ts'
 export type {OrderHearing, ResolutionForOrder, ResolutionsForOrderFilter} from './order/draft/draft.resolutions.ts'

@@ -1050,6 +1050,7 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'POST /personnel/orders/:id/discard': keepsRegisters,
   'GET /personnel/orders/:id/proposal': keepsRegisters,
   'POST /personnel/orders/:id/proposal': keepsRegisters,
+  'POST /personnel/orders/:id/acceptance': keepsRegisters,
   'POST /personnel/orders/:id/update': keepsRegisters,
   'GET /personnel/orders/:id/signer/correction': keepsRegisters,
   'POST /personnel/orders/:id/signer/correction': keepsRegisters,

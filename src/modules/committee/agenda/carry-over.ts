@@ -27,8 +27,8 @@ export async function carryOverAgendaItems(
   for (const item of left) {
     const {title, kind, background, proposal, secrecy, sourceSubject, sourceId} = item
     // An item left over from a meeting that took place goes to part 3 (matters arising). An item from a meeting that
-    // never began keeps its part.
-    const part = (await meetingById(tx.db, item.meetingId))?.openedAt ? 3 : item.part
+    // never began keeps its part, and so does a draft order, which still needs a decision.
+    const part = sourceSubject !== 'Order' && (await meetingById(tx.db, item.meetingId))?.openedAt ? 3 : item.part
     const text = {title, background, proposal, annex: item.annex ?? null, generatedLines: item.generatedLines ?? null}
     const matter = {...text, kind, secrecy, sourceSubject, sourceId, part, carriedFrom: item.id}
     const own = parties.filter(({itemId}) => itemId === item.id)

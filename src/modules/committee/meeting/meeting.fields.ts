@@ -6,7 +6,7 @@ import {clockTimeSchema, electronicMeetingSafeguards, meetingReplyAnswers} from 
 
 const hourAndPlace = {
   startsAt: field.custom({kind: 'text', help: 'meeting.field.startsAtHelp', width: 'short', max: 20}, clockTimeSchema),
-  place: field.text(240, {help: 'meeting.field.placeHelp', optional: true}),
+  place: field.text(240, {neededWhen: 'meeting.field.placeNeeded', optional: true}),
 }
 
 const urgentReason = field.textarea(2000, {help: 'meeting.field.urgentReasonHelp', optional: true})

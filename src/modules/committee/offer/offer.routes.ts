@@ -148,12 +148,8 @@ function departmentForms(router: Routes, deps: Deps): void {
       ...offeringHead(await offering(), translatorFor(ctx)),
     }),
     run: async (tx, _, input) => ({...input, waiting: await proposeAndPlaceRecords(tx, deps, input)}),
-    redirect({subject, meetingId, ids: [subjectId, ...more]}) {
-      if (meetingId) return meetingPath(meetingId)
-      return subjectId && more.length === 0
-        ? recordPath(deps, {subject, subjectId})
-        : `${offersPath}/new?subject=${subject}`
-    },
+    redirect: ({subject, meetingId, ids: [subjectId = '']}) =>
+      meetingId ? meetingPath(meetingId) : recordPath(deps, {subject, subjectId}),
     flash({meetingId, waiting: count}) {
       if (!meetingId) return {key: 'offer.said.made', values: {count}}
       return count > 0 ? {key: 'offer.said.concernsYou', values: {count}, isWarning: true} : {key: 'offer.said.placed'}

@@ -4,7 +4,7 @@ import {pluckIds} from '#lib'
 import type {OrderHearing} from '#modules/personnel'
 import {parseAnnex} from '#services/agenda-offers'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
-import {mayWithholdApproval} from '../resolution/resolution-wording.ts'
+import {isPlainApproval} from '../resolution/resolution-wording.ts'
 import {listClosedItemsOfOrders} from './source.store.ts'
 
 type ClosedItem = Awaited<ReturnType<typeof listClosedItemsOfOrders>>[number]
@@ -12,7 +12,7 @@ type ClosedItem = Awaited<ReturnType<typeof listClosedItemsOfOrders>>[number]
 function findOutcome(item: ClosedItem): OrderHearing['outcome'] {
   if (item.text === null) return item.state === 'noted' ? 'noted' : 'deferred'
   if (item.carried !== 1) return 'refused'
-  return mayWithholdApproval(item.text, item) ? 'doubtful' : 'approved'
+  return isPlainApproval(item.text, item) ? 'approved' : 'doubtful'
 }
 
 export async function listOrderHearings(db: Reader, orderIds: string[], resolutionIds: string[]) {

@@ -68,7 +68,12 @@ async function changeParties(
   const item = await agendaItems.locked(tx, id, null)
   // This precedes the lifting of recusals, so that somebody who is no longer concerned does not see it.
   if (hasRecordChanged && item.toldOn !== null)
-    await recordAgendaChange(tx, item, {kind: 'parties', titleBefore: null, titleAfter: item.title, isAutomatic: true})
+    await recordAgendaChange(tx, item, {
+      kind: item.annex ? 'annex' : 'parties',
+      titleBefore: null,
+      titleAfter: item.title,
+      isAutomatic: true,
+    })
   await setAgendaItemParties(tx.db, id, after)
   const payload = {before: {parties: joinPartyNames(before)}, after: {parties: joinPartyNames(after)}}
   await agendaItems.change(tx, item, {}, 'changed', payload)

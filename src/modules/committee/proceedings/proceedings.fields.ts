@@ -47,7 +47,7 @@ const voterField = (members: readonly Seat[], name: string) =>
 const meetingPart = (members: readonly Seat[]) => ({
   opened: field.custom(hourWidget('opened'), clockTimeSchema),
   ended: field.custom(hourWidget('ended'), clockTimeSchema),
-  place: field.text(240, {label: 'meeting.field.place', optional: true}),
+  place: field.text(240, {label: 'meeting.field.place', neededWhen: 'meeting.field.placeNeeded', optional: true}),
   electronic: field.checkbox({label: 'meeting.field.electronic'}),
   controls: field.custom(
     {...meetingFields.controls.widget, label: 'meeting.field.controls'},

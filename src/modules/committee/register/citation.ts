@@ -1,10 +1,15 @@
 // How a personnel order cites a resolution, and HR's tasks for the resolutions that need an order.
 import type {Reader} from '#core'
-import {ordersPath, type ResolutionForOrder, type ResolutionsForOrderFilter} from '#modules/personnel'
+import {
+  loadChangedResolutionTasks,
+  ordersPath,
+  type ResolutionForOrder,
+  type ResolutionsForOrderFilter,
+} from '#modules/personnel'
 import type {Task, TaskLoader} from '#services/tasks'
 import {formatDay} from '#thai'
 import {withQuery} from '#web'
-import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
+import {agendaItems, listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {
   type CitableResolution,
@@ -24,8 +29,13 @@ export const maxCitationChoices = 20
 export const formatCitation = ({committeeName, number, year, resolvedOn}: CitableResolution): string =>
   `มติ${prependSpaceIfAbbreviated(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
 
-export const citeResolutions = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
-  new Map((await listPassedResolutions(db, ids)).map((row) => [row.id, formatCitation(row)]))
+export const citeResolutions = async (db: Reader, ids: string[]) =>
+  new Map(
+    (await listPassedResolutions(db, ids)).map((row) => [
+      row.id,
+      {words: formatCitation(row), text: row.text, isSecret: row.secrecy !== 'open'},
+    ]),
+  )
 
 /** Says what a resolution is about. The text of a secret resolution is left out. */
 export const describeResolution = ({secrecy, title, text}: CitableResolution): string =>
@@ -33,13 +43,14 @@ export const describeResolution = ({secrecy, title, text}: CitableResolution): s
 
 export async function listResolutionsForOrder(
   reading: Reading,
-  concerning: ResolutionsForOrderFilter,
+  {orderId = '', ...concerning}: ResolutionsForOrderFilter,
 ): Promise<ResolutionForOrder[]> {
-  const rows = await citableResolutions(reading, {concerning, most: maxCitationChoices})
+  const rows = await citableResolutions(reading, {orderId, concerning, most: maxCitationChoices})
   return Array.fromAsync(rows, async (row) => ({
     id: row.id,
     words: formatCitation(row),
     about: describeResolution(row),
+    text: row.secrecy === 'open' || (await agendaItems.one(reading.db, reading.ability, row.itemId)) ? row.text : null,
     isSecret: row.secrecy !== 'open',
     awaitedKind: row.orderKind && (await isAwaitingOrder(reading.db, row.id)) ? row.orderKind : null,
   }))
@@ -54,12 +65,13 @@ function buildTask(key: string, row: CitableResolution, href: string): Task {
 const citeTask = (row: CitableResolution, orderId: string): Task =>
   buildTask('resolutions.order.citeTask', row, withQuery(orderResolutionCitationPath(orderId), {resolutionId: row.id}))
 
-/** Asks HR to draft the order that a resolution needs, to cite it in a draft, or to continue with a resolved draft. */
+/** Asks HR to draft the order that a resolution needs, to cite it, to continue with a draft, or to check a correction. */
 export const loadResolutionOrderTasks: TaskLoader = async ({db, clock}, {ability, actor}) => {
   const drafts = new Map((await listResolvedDraftOrders(db, ability)).map((row) => [row.orderId, row]))
   const resolved = [...drafts].map(([id, row]) =>
     buildTask('resolutions.order.continueTask', row, `${ordersPath}/${id}`),
   )
+  resolved.push(...(await loadChangedResolutionTasks(db, ability, (ids) => citeResolutions(db, ids))))
   const awaiting = await listResolutionsAwaitingOrder({db, ability, actor, today: clock.today()})
   if (awaiting.length === 0) return resolved
   const parties = await listAgendaItemParties(

@@ -53,9 +53,15 @@ function selectResolutions(db: Reader, ability: Ability, question: ResolutionQue
         containsIgnoringCase('resolution.text', part),
         containsIgnoringCase('resolution.instead', part),
         containsIgnoringCase('agendaItem.title', part),
-        // Only a user who may edit the resolution may search by the people it concerns.
+        // Only a user who may edit the resolution may search by the people it concerns, unless the item's table names them.
         where.and([
-          visible(ability, 'edit', 'Resolution', 'resolution'),
+          where.or([
+            visible(ability, 'edit', 'Resolution', 'resolution'),
+            where.and([
+              visible(ability, 'read', 'AgendaItem', 'agendaItem'),
+              containsIgnoringCase('agendaItem.annex', part),
+            ]),
+          ]),
           where.exists(
             where
               .selectFrom('itemParty')

@@ -9,6 +9,8 @@ import {isResolutionLetterOutdated} from './resolution-letter.page.ts'
 import {listPossiblyOutdatedLetters, listResolutionLetters} from './resolution-letter.store.ts'
 import {listNamesWithoutLetter, resolutionLetterPath, resolutionLettersPath} from './resolution-letter.ts'
 
+const maxUnfoldedNames = 5
+
 /** Shows the secretary, beside a resolution, who was notified of it by letter and who was not. */
 export const resolutionLetterPanels: PanelLoader = async ({db}, {ability}, {subject, id}, lang) => {
   const resolution = subject === resolutionSubject ? await resolutions.one(db, ability, id) : undefined
@@ -20,6 +22,7 @@ export const resolutionLetterPanels: PanelLoader = async ({db}, {ability}, {subj
   const parties = await listAgendaItemParties(db, [resolution.itemId])
   const tasks = await listResolutionTasks(db, id)
   const named = [...parties.map(({name}) => name), ...listTaskOwnerNames(tasks)]
+  const untold = listNamesWithoutLetter(named, letters)
   const write = (concerned: string) => withQuery(`${resolutionLettersPath(id)}/new`, {to: concerned})
   return [
     {
@@ -33,7 +36,8 @@ export const resolutionLetterPanels: PanelLoader = async ({db}, {ability}, {subj
           print: `${resolutionLetterPath(row)}/print`,
           remove: `${resolutionLetterPath(row)}/removal`,
         })),
-        untold: listNamesWithoutLetter(named, letters).map((name) => ({name, href: write(name)})),
+        untold: untold.map((name) => ({name, href: write(name)})),
+        showsUntold: untold.length <= maxUnfoldedNames,
         write: `${resolutionLettersPath(id)}/new`,
       },
     },

@@ -1,4 +1,4 @@
-import type {Translate} from '#core'
+import {type Translate, translator} from '#core'
 import {invalidField} from '#lib'
 import {isSameNormalisedText} from '#thai'
 import type {AgendaItemTable, ResolutionTable} from '../tables.ts'
@@ -47,12 +47,14 @@ export const getMinorityVote = ({carried, votesFor, votesAgainst}: VoteCounts) =
 const rejectionWordingPattern =
   /(?:^|มติ\s*)ไม่|ไม่\s*(?:อนุมัติ|อนุญาต|เห็นชอบ|เห็นด้วย|รับรอง)|ตกไป|(?:^|มติ|ให้)\s*(?:ยก(?:คำ|เลิก|อุทธรณ์|เรื่อง|ข้อ)|ระงับ|ยุติ|ยับยั้ง|ชะลอ|งด|ปฏิเสธ|ถอน|คง|มิให้|ห้าม)/
 
-const reservationPattern = /ยกเว้น|เว้นแต่|ทบทวน|เลื่อน(?:การพิจารณา|วาระ|ไป)|(?:ครั้ง|คราว)(?:ต่อไป|ถัดไป|หน้า)/
+const approvalFormulaPattern =
+  /^(?:ที่ประชุม(?:ได้)?(?:พิจารณาแล้ว)?)?(?:มีมติ|มติ(?:ที่ประชุม)?)?(?:เป็นเอกฉันท์)?(?:ให้ความ)?(?:เห็นชอบ|อนุมัติ)(?:ให้ออกคำสั่ง)?(?:ตาม(?:ที่)?เสนอ)?(?:เป็นเอกฉันท์)?\.?$/
 
-/** Whether a resolution that was carried may nevertheless refuse, limit or defer what its item proposes. */
-export const mayWithholdApproval = (text: string, {proposal}: Pick<AgendaItemTable, 'proposal'>): boolean =>
-  !isSameNormalisedText(text, proposal) &&
-  (text === acknowledgementResolutionText || rejectionWordingPattern.test(text) || reservationPattern.test(text))
+/** Whether the whole text of a resolution is its item's proposal or a bare formula of approval. A person must read any other. */
+export const isPlainApproval = (text: string, {proposal}: Pick<AgendaItemTable, 'proposal'>): boolean =>
+  isSameNormalisedText(text, proposal) ||
+  approvalFormulaPattern.test(text.replace(/\s/g, '')) ||
+  isSameNormalisedText(text, translator('th')('agenda.model.guideline'))
 
 /**
  * Whether a resolution still contains dots that its template left to be filled in. Dots count only after certain words,

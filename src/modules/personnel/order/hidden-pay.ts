@@ -59,6 +59,10 @@ const amounts = /(?<!วงเงินไม่เกิน |[\d,.])[\d,.]+ บ
  */
 const amountsInProse = /(?<!วงเงินไม่เกิน |[\d๐-๙,.])(?:[\d๐-๙,.]+ ?บาท|[\d๐-๙]+,[\d๐-๙]{3}[\d๐-๙,.]*)/g
 
+/** Removes the pay of an order's people, and any other amount that may be pay, from a text that others typed. */
+export const redactPayInText = async (db: Reader, order: OrderTable, text: string): Promise<string> =>
+  (await payRemover(db, order))(text.replace(amountsInProse, translator('th')('print.withheld')))
+
 /**
  * Hides the pay amounts in an order's approval memorandum from users who may not see them. It edits the text saved at
  * submission instead of generating it again. An order that was returned to its author may have changed since then.

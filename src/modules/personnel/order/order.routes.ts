@@ -12,7 +12,8 @@ import {listFileViewsForUser} from '#services/files'
 import {buildSignerWidget, optionalSignerField} from '#services/signatures'
 import {isSameName} from '#thai'
 import {type Ctx, type FormViewContext, field, parseQueryParams, type Routes, translatorFor} from '#web'
-import {buildFieldError} from '#web/fields'
+import {buildFieldError, requiredText} from '#web/fields'
+import {acceptResolutionText} from './draft/draft.acceptance.ts'
 import {listOrdersInBatch} from './folder.store.ts'
 import {buildOrderNumberingOptions, listOrderIssueQuestions} from './numbering.ts'
 import {attachOrderScan, canDraftOrders, putRecordedOrderInForce} from './order.actions.ts'
@@ -73,6 +74,12 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}) => refreshOutdatedOrder(tx, deps, id),
     redirect: (location) => location,
     flash: 'decision.update.said',
+  })
+  form('acceptance', {
+    postTo: `${orderRoutePath}/acceptance`,
+    fields: {textHash: field.hidden(requiredText(20))},
+    run: (tx, {id}, {textHash}) => acceptResolutionText(tx, deps, id, textHash),
+    flash: 'order.acceptance.said',
   })
   const compared = {
     view: 'personnel/order/step',

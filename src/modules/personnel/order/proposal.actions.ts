@@ -19,7 +19,7 @@ import {issueRegisterNumber, orderRegisterCode} from '#services/registers'
 import {fullName, isSameName} from '#thai'
 import {isApprovedByDelegate} from './acting/acting.actions.ts'
 import {listCitationChanges} from './draft/draft.resolutions.ts'
-import {listCommitteeWarnings} from './draft/draft.review.ts'
+import {isResolutionChangedSinceSubmission, listCommitteeRemarksForSigner} from './draft/draft.review.ts'
 import {followCitedResolutions} from './draft/draft.sources.ts'
 import {validateOrderBeforeIssue} from './effect/effect.ts'
 import {listOrdersInBatch, listOrdersSharingApproval} from './folder.store.ts'
@@ -112,7 +112,7 @@ async function proposeFolder(
 async function withRoundWarnings({db}: Tx, deps: Deps, order: OrderTable): Promise<{terms?: string}> {
   if (!order.terms || !order.salaryRoundId || isSalaryAmendment(order)) return {}
   const messages = await (await loadSalaryRoundHooks(deps)).questions(db, order.salaryRoundId)
-  const warnings = [...(await listCommitteeWarnings(db, order)), ...messages]
+  const warnings = [...(await listCommitteeRemarksForSigner(db, order)), ...messages]
     .map(({key, values}) => translator('th')(key, values))
     .join(' ')
   return {terms: JSON.stringify({...parseSalaryIncreaseTerms(order), warnings})}
@@ -172,12 +172,10 @@ export const findPendingOrderRequest = async (db: Reader, order: OrderTable) =>
 export async function listOutdatedOrderReasons(deps: Deps, db: Reader, id: string): Promise<Message[]> {
   const order = await orderById(db, id)
   if (!order) return []
+  const folder = (await listOrdersSharingApproval(db, order)).filter(isOrderOutForSignature)
+  const reworded = folder.some(isResolutionChangedSinceSubmission) ? [{key: 'order.committee.reworded'}] : []
   if (order.salaryRoundId !== null)
-    return (await loadSalaryRoundHooks(deps)).outdated(
-      deps,
-      db,
-      (await listOrdersSharingApproval(db, order)).filter(isOrderOutForSignature),
-    )
+    return [...(await (await loadSalaryRoundHooks(deps)).outdated(deps, db, folder)), ...reworded]
   const found = await validateOrderBeforeIssue(db, order)
   const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
   // An earlier release let an open order undo a secret one, whose people the readers of this request may not see.
@@ -189,6 +187,7 @@ export async function listOutdatedOrderReasons(deps: Deps, db: Reader, id: strin
       return problems.map((problem) => describeOrderProblem(problem, place, row && fullName(row)))
     }),
     ...(await listCitationChanges(deps, db, order)),
+    ...reworded,
   ]
 }
 
@@ -235,8 +234,8 @@ export async function refreshOutdatedOrder(tx: Tx, deps: Deps, id: string): Prom
 }
 
 /**
- * Recalls an order and submits it again. If it has problems, it stays a draft and the path of the page for fixing them
- * is returned.
+ * Recalls an order and submits it again. If it has problems, or HR must read a corrected resolution, it stays a draft
+ * and the path of the page for that is returned.
  */
 export async function resubmitOrder(tx: Tx, deps: Deps, id: string, route: ApprovalSubmissionInput): Promise<string> {
   const drafts: OrderTable[] = []
@@ -247,6 +246,8 @@ export async function resubmitOrder(tx: Tx, deps: Deps, id: string, route: Appro
   const [first] = drafts
   if (!first) throw conflict('order.problem.pastReopening')
   await followCitedResolutions(tx, deps)
+  const reworded = drafts.find(isResolutionChangedSinceSubmission)
+  if (reworded) return orderPath(reworded.id)
   const {orderIds, href} = first.salaryRoundId
     ? await (await loadSalaryRoundHooks(deps)).redraft(tx, deps, drafts)
     : {orderIds: [id], href: (await validateOrderBeforeIssue(tx.db, first)).length > 0 ? orderPath(id) : null}

@@ -15,6 +15,18 @@ export type CommitteeReview = {
   objections: {outcome: string; committee: string; number: number; year: number}[]
   /** The hashes of the rows that the cited resolution approved, or null if that resolution is about no draft order. */
   approvedRows: string[] | null
+  /** The order's latest resolution, if it is not a plain approval and the order does not cite it. */
+  uncitedId: string | null
+  cited: {
+    id: string
+    /** Hashes of the resolution's text: when it was cited or accepted, when the order was last a draft, and now. */
+    accepted: string | null
+    submitted: string
+    current: string
+    isDoubtful: boolean
+    /** Null if the resolution is secret. Even a secret order has readers who may not read it. */
+    text: string | null
+  } | null
 }
 
 export type OrderTable = {

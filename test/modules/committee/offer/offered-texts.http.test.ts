@@ -93,7 +93,7 @@ test('a sent item stays until its secretary takes the order’s change, of which
   t.is(await edit({'difference:background': 'take'}), 'saved')
   t.regex(await background(), /จำนวน 2 ราย/)
   t.deepEqual(await deps.db.selectFrom('agendaChange').select('kind').orderBy('id').execute(), [
-    {kind: 'parties'},
+    {kind: 'annex'},
     {kind: 'reworded'},
   ])
   t.is(await findTask(), undefined)
@@ -113,7 +113,7 @@ test('the secretary and the members are told when a person is replaced in an ord
   t.is(await findTodayTaskLinkingTo(secretary, item), '')
   await replace('สาม')
   for (const client of [secretary, members[0]!.client])
-    t.regex(await findTodayTaskLinkingTo(client, item), /เปลี่ยนรายชื่อผู้เกี่ยวข้อง/)
+    t.regex(await findTodayTaskLinkingTo(client, item), /บัญชีเดิมจนกว่าเลขานุการจะเปลี่ยน/)
 })
 
 test('the secretary is told plainly that a discarded order has left an agenda that was sent', async (t) => {

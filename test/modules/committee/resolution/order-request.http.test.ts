@@ -44,7 +44,7 @@ test('a resolution that needs an order is a task for HR, whose form cites the re
   const order = await postAcceptedForm(t, hr, '/personnel/orders', {...typed, resolutionId})
   t.regex((await hr.get(`${order}/print`)).text, /และมติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570/)
   t.is(await task(), undefined)
-  await postAcceptedForm(t, hr, `${order}/discard`, {reason: 'ร่างผิด', version: '1'})
+  await postAcceptedForm(t, hr, `${order}/discard`, {reason: 'ร่างผิด', version: '2'})
   t.truthy(await task(), 'a cancelled draft brings the task back')
   await ask('')
   t.is(await task(), undefined)

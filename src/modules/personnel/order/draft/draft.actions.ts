@@ -17,6 +17,7 @@ import {assertValidOrderSigner} from '../signer.actions.ts'
 import type {OrderTable} from '../tables.ts'
 import type {NewOrder, OrderHeading, RecordedOrder} from './draft.fields.ts'
 import {proposeOrderHeading} from './draft.proposal.ts'
+import {clearAcceptedText} from './draft.review.ts'
 
 type Head = NewOrder & Partial<RecordedOrder>
 
@@ -230,7 +231,8 @@ export async function discardOrder(
 type ResolutionCitation = {id: string; words: string}
 
 /**
- * Cites a committee's resolution in a draft order, or removes the citation if `cited` is null.
+ * Cites a committee's resolution in a draft order, or removes the citation if `cited` is null. HR thereby accepts the
+ * resolution's present text.
  * @throws Refusal `not-found` or `forbidden`; `conflict` if the order has changed or is no longer a draft
  */
 export async function setOrderResolutionCitation(
@@ -242,5 +244,5 @@ export async function setOrderResolutionCitation(
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
   const changes = {resolutionId: cited?.id ?? null, resolutionCited: cited?.words ?? null}
   const choice = changes.resolutionId !== order.resolutionId && {isCitationChosen: 1}
-  await orders.change(tx, order, {...changes, ...choice}, 'resolution-cited')
+  await orders.change(tx, order, {...changes, ...choice, committeeReview: clearAcceptedText(order)}, 'resolution-cited')
 }

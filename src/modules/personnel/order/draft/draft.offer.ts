@@ -4,10 +4,12 @@
 import {type Ability, canSome, type Reader, rowById, translator, visible} from '#core'
 import {pluckIds} from '#lib'
 import type {AgendaProposalKind} from '#services/agenda-offers'
+import {createRestrictedAmountMarker} from '#services/documents'
 import {formatDay, fullName} from '#thai'
 import {countOrderPeople} from '../order.store.ts'
 import {unissuedOrderStates} from '../order.ts'
 import {findCancelledOrder} from '../paper/paper.load.ts'
+import {listOrderPayAmounts} from '../pay-amounts.ts'
 import type {OrderTable} from '../tables.ts'
 import {loadOrderTable} from './draft.table.ts'
 
@@ -45,6 +47,14 @@ export const orderAgendaProposalKind: AgendaProposalKind = {
   concernedDependsOn: ['Official', 'Unit'],
   isAbandoned: async (db, id) =>
     ['discarded', 'cancelled'].includes((await rowById(db, 'personnelOrder', id))?.state ?? ''),
+  note: {
+    help: 'order.offerNote.help',
+    async problem({db}, id, note) {
+      const order = await rowById(db, 'personnelOrder', id)
+      const markPay = createRestrictedAmountMarker(order ? await listOrderPayAmounts(db, order) : [])
+      return markPay(note) === note ? null : 'order.offerNote.hasPay'
+    },
+  },
   sharesFiles: true,
 }
 

@@ -10,17 +10,22 @@ export type ResolutionForOrder = {
   id: string
   words: string
   about: string
+  /** Null if the resolution is secret and the user may not read its item. */
+  text: string | null
   isSecret: boolean
   /** The type of order that the committee's secretary asked for, until an order cites the resolution. */
   awaitedKind: string | null
 }
 
-/** Selects the resolution with this `id`, and those that concern this official. */
-export type ResolutionsForOrderFilter = {id: string | null; officialId: string | null}
+/** Selects the resolution with this `id`, and those that concern this official. `orderId` is the citing order. */
+export type ResolutionsForOrderFilter = {id: string | null; officialId: string | null; orderId?: string}
+
+/** Resolutions that stand, by their IDs. `words` is the citation, and `text` is what was resolved. */
+export type StandingResolutions = ReadonlyMap<string, {words: string; text: string; isSecret: boolean}>
 
 /**
- * What one meeting did with a draft order. The outcome is `doubtful` if a resolution was carried, but its wording may
- * refuse, limit or defer the order. `rows` is the table that the meeting saw.
+ * What one meeting did with a draft order. The outcome is `doubtful` if a resolution was carried, but is not a plain
+ * approval. `rows` is the table that the meeting saw.
  */
 export type OrderHearing = {
   orderId: string
@@ -31,14 +36,14 @@ export type OrderHearing = {
   rows: AgendaAnnex['rows']
 }
 
-type Reading = Pick<Caller, 'ability' | 'actor'> & {db: Reader; today: Day}
+export type Reading = Pick<Caller, 'ability' | 'actor'> & {db: Reader; today: Day}
 
 declare module '#core' {
   interface Module {
     /** Lists the resolutions that the user may cite in a personnel order, latest first. */
     resolutionsForOrder?(reading: Reading, filter: ResolutionsForOrderFilter): Promise<ResolutionForOrder[]>
     /** Returns the current citations of those resolutions that stand, by their IDs. Checks no permission. */
-    citeResolutions?(db: Reader, ids: string[]): Promise<ReadonlyMap<string, string>>
+    citeResolutions?(db: Reader, ids: string[]): Promise<StandingResolutions>
     /** Lists the hearings of these orders, and those that passed these resolutions, oldest first. Checks no permission. */
     listOrderHearings?(db: Reader, orderIds: string[], resolutionIds: string[]): Promise<OrderHearing[]>
   }
@@ -60,7 +65,8 @@ export const listOrderHearings = async ({modules}: Deps, db: Reader, orderIds: s
 export async function listCitationChanges(deps: Deps, db: Reader, order: OrderTable): Promise<Message[]> {
   const {resolutionId, resolutionCited} = order
   const citations = resolutionId && (await citeResolutions(deps, db, [resolutionId]))
-  if (!citations || citations.get(resolutionId) === resolutionCited) return []
-  const citation = citations.get(resolutionId)
-  return [citation ? {key: 'order.citationChanged', values: {citation}} : {key: 'order.citationWithdrawn'}]
+  if (!citations) return []
+  const citation = citations.get(resolutionId)?.words
+  if (!citation) return [{key: 'order.citationWithdrawn'}]
+  return citation === resolutionCited ? [] : [{key: 'order.citationChanged', values: {citation}}]
 }

@@ -4,20 +4,67 @@ import {hash} from 'node:crypto'
 import type {Reader} from '#core'
 import {type Message, readJson} from '#lib'
 import {summarizeAnnexRow} from '#services/agenda-offers'
+import {redactPayInText} from '../hidden-pay.ts'
 import {unissuedOrderStates} from '../order.ts'
 import type {CommitteeReview, OrderTable} from '../tables.ts'
-import type {OrderHearing} from './draft.resolutions.ts'
+import type {OrderHearing, StandingResolutions} from './draft.resolutions.ts'
 import {loadOrderTable} from './draft.table.ts'
 
-const hashRow = (cells: readonly string[]): string => hash('sha256', summarizeAnnexRow(cells), 'base64url').slice(0, 12)
+export const hashResolutionText = (text = ''): string => hash('sha256', text, 'base64url').slice(0, 12)
 
-/** `own` are the order's hearings, oldest first. By citing a doubtful resolution, HR states that it approves the order. */
-export function serializeCommitteeReview(own: readonly OrderHearing[], cited: OrderHearing | undefined) {
-  const objections = [...new Map(own.map((hearing) => [hearing.committeeId, hearing])).values()]
-    .filter((hearing) => hearing.outcome !== 'approved' && !(hearing.outcome === 'doubtful' && hearing === cited))
-    .map(({outcome, meeting}) => ({outcome, ...meeting}))
-  const review: CommitteeReview = {objections, approvedRows: cited?.rows.map(hashRow) ?? null}
-  return cited || objections.length > 0 ? JSON.stringify(review) : null
+const hashRow = (cells: readonly string[]): string => hashResolutionText(summarizeAnnexRow(cells))
+
+export const readCommitteeReview = ({committeeReview}: Pick<OrderTable, 'committeeReview'>): CommitteeReview | null =>
+  committeeReview ? readJson(committeeReview) : null
+
+/** Whether the text of the cited resolution has changed since the order was submitted. */
+export function isResolutionChangedSinceSubmission(order: OrderTable): boolean {
+  const cited = readCommitteeReview(order)?.cited
+  return cited?.current !== cited?.submitted
+}
+
+/** Returns the order's review with the cited resolution's present text to be taken as accepted. */
+export function clearAcceptedText(order: OrderTable) {
+  const review = readCommitteeReview(order)
+  return review && JSON.stringify({...review, cited: review.cited && {...review.cited, accepted: null}})
+}
+
+function reviewCitedResolution(order: OrderTable, resolutions: StandingResolutions, isDoubtful: boolean) {
+  const id = order.resolutionId ?? ''
+  const stored = readCommitteeReview(order)?.cited
+  const before = stored?.id === id ? stored : null
+  const resolution = resolutions.get(id)
+  if (!resolution) return before
+  const {text, isSecret} = resolution
+  const current = hashResolutionText(text)
+  return {
+    id,
+    accepted: before?.accepted ?? current,
+    submitted: before && order.state !== 'draft' ? before.submitted : current,
+    current,
+    isDoubtful,
+    text: isSecret ? null : text,
+  }
+}
+
+/** `hearings` are oldest first, and may include those of other orders. */
+export function serializeCommitteeReview(
+  order: OrderTable,
+  hearings: readonly OrderHearing[],
+  resolutions: StandingResolutions,
+) {
+  const own = hearings.filter(({orderId}) => orderId === order.id)
+  const hearing = hearings.find(({resolutionId}) => resolutionId !== null && resolutionId === order.resolutionId)
+  const objections = [...new Map(own.map((each) => [each.committeeId, each])).values()].filter(
+    (each) => each.outcome !== 'approved' && !(each.outcome === 'doubtful' && each === hearing),
+  )
+  const review: CommitteeReview = {
+    objections: objections.map(({outcome, meeting}) => ({outcome, ...meeting})),
+    approvedRows: hearing?.rows.map(hashRow) ?? null,
+    uncitedId: objections.findLast(({outcome}) => outcome === 'doubtful')?.resolutionId ?? null,
+    cited: reviewCitedResolution(order, resolutions, hearing?.outcome === 'doubtful'),
+  }
+  return review.cited || objections.length > 0 ? JSON.stringify(review) : null
 }
 
 const objectionKeys: Record<string, string> = {
@@ -27,10 +74,10 @@ const objectionKeys: Record<string, string> = {
   doubtful: 'order.committee.doubtful',
 }
 
-/** Warns of a committee that did not approve the order, and of each entry that the cited resolution does not cover. */
+/** Warns of a committee that did not approve the order, of a corrected resolution, and of each entry that it does not cover. */
 export async function listCommitteeWarnings(db: Reader, order: OrderTable): Promise<Message[]> {
   if (!order.committeeReview || !unissuedOrderStates.includes(order.state)) return []
-  const {objections, approvedRows} = readJson(order.committeeReview)
+  const {objections, approvedRows, cited} = readJson(order.committeeReview)
   const approved = new Set(approvedRows)
   const table = approvedRows && (await loadOrderTable(db, order))
   const uncovered = (table?.rows ?? []).flatMap((cells, at) => {
@@ -39,5 +86,19 @@ export async function listCommitteeWarnings(db: Reader, order: OrderTable): Prom
     const isCovered = approved.has(hashRow(cells)) || approved.has(hashRow([name]))
     return isCovered ? [] : {key: 'order.committee.uncovered', values: {place: table?.places[at] ?? '', name}}
   })
-  return [...objections.map(({outcome, ...values}) => ({key: objectionKeys[outcome] ?? '', values})), ...uncovered]
+  return [
+    ...objections.map(({outcome, ...values}) => ({key: objectionKeys[outcome] ?? '', values})),
+    ...(cited?.accepted === cited?.current ? [] : [{key: 'order.committee.reworded'}]),
+    ...uncovered,
+  ]
+}
+
+/** Lists the warnings for the signer, and quotes the cited resolution if it is not a plain approval or was corrected. */
+export async function listCommitteeRemarksForSigner(db: Reader, order: OrderTable): Promise<Message[]> {
+  const warnings = await listCommitteeWarnings(db, order)
+  const cited = unissuedOrderStates.includes(order.state) && readCommitteeReview(order)?.cited
+  if (!cited || (!cited.isDoubtful && cited.accepted === cited.current)) return warnings
+  if (cited.text === null) return [...warnings, {key: 'order.committee.secretText'}]
+  const text = await redactPayInText(db, order, cited.text.replace(/\s+/g, ' '))
+  return [...warnings, {key: 'order.committee.quoted', values: {text}}]
 }

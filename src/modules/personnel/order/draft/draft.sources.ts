@@ -4,7 +4,7 @@ import {pluckIds} from '#lib'
 import {fullName} from '#thai'
 import {orderLines, orders} from '../order.store.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {citeResolutions, listOrderHearings, type OrderHearing} from './draft.resolutions.ts'
+import {citeResolutions, listOrderHearings, type OrderHearing, type StandingResolutions} from './draft.resolutions.ts'
 import {serializeCommitteeReview} from './draft.review.ts'
 import {listOwnDraftLines, listUnissuedOwnOrders} from './draft.sources.store.ts'
 
@@ -70,17 +70,21 @@ export const followDraftSources: Listener = {
 }
 
 /**
- * Chooses the resolution that a draft cites. It is the latest one on the draft itself, if that approves it. A citation
+ * Chooses the resolution that a draft cites. It is the latest one on the draft itself, if that is a plain approval. A citation
  * that HR chose stays for as long as its resolution stands, and one that HR removed stays away.
  */
-function chooseCitation(draft: OrderTable, own: readonly OrderHearing[], citations: ReadonlyMap<string, string>) {
-  const {resolutionId: cited, isCitationChosen = null} = draft
+function chooseCitation(draft: OrderTable, own: readonly OrderHearing[], citations: StandingResolutions) {
+  const cited = draft.resolutionId
+  // Only HR can have cited a doubtful resolution in a draft of an earlier release, which has no review.
+  const isEarlierChoice =
+    !draft.committeeReview && own.some(({resolutionId, outcome}) => resolutionId === cited && outcome === 'doubtful')
+  const isCitationChosen = isEarlierChoice ? 1 : (draft.isCitationChosen ?? null)
   const isChosen = isCitationChosen === 1 || (cited !== null && !own.some(({resolutionId}) => resolutionId === cited))
   if (isChosen && (cited === null || citations.has(cited)))
-    return {resolutionId: cited, resolutionCited: citations.get(cited ?? '') ?? null, isCitationChosen}
+    return {resolutionId: cited, resolutionCited: citations.get(cited ?? '')?.words ?? null, isCitationChosen}
   const latest = own.findLast(({resolutionId}) => resolutionId !== null)
   const resolutionId = latest?.outcome === 'approved' ? latest.resolutionId : null
-  return {resolutionId, resolutionCited: citations.get(resolutionId ?? '') ?? null, isCitationChosen: null}
+  return {resolutionId, resolutionCited: citations.get(resolutionId ?? '')?.words ?? null, isCitationChosen: null}
 }
 
 /** Updates the citation of each draft, and what every order that is not issued yet knows of the committees' decisions. */
@@ -96,8 +100,10 @@ export async function followCitedResolutions(tx: Tx, deps: Deps) {
     const own = hearings.filter(({orderId}) => orderId === order.id)
     const citation =
       order.state === 'draft' ? chooseCitation(order, own, citations) : {resolutionId: order.resolutionId}
-    const cited = hearings.find(({resolutionId}) => resolutionId !== null && resolutionId === citation.resolutionId)
-    const changes = {...citation, committeeReview: serializeCommitteeReview(own, cited)}
+    const changes = {
+      ...citation,
+      committeeReview: serializeCommitteeReview({...order, ...citation}, hearings, citations),
+    }
     if (!hasChangedFields(order, changes)) continue
     const verb = hasChangedFields(order, citation) ? 'resolution-cited' : 'reviewed-by-committee'
     await orders.change(tx, await orders.locked(tx, order.id, null), changes, verb)

@@ -14,6 +14,7 @@ import type {Lang} from '#thai'
 import {callout, loadRecordPanels} from '#web'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {getAnnexColumnsForAction} from '../annex/annex.ts'
+import {buildResolutionNotice} from '../draft/draft.acceptance.ts'
 import {listCommitteeWarnings} from '../draft/draft.review.ts'
 import {findUndoingOrders} from '../effect/effect.replaced.store.ts'
 import {validateOrderBeforeIssue} from '../effect/effect.ts'
@@ -117,6 +118,7 @@ export async function loadOrderPage(
         : null,
     differences: await buildOrderDifferencesNotice(deps, caller, order, lang),
     committeeNotice: await buildCommitteeNotice(db, order, translator(lang)),
+    resolutionNotice: await buildResolutionNotice(deps, caller, order, translator(lang)),
     roundAmendment: await buildSalaryAmendmentNotice(deps, ability, order, translator(lang)),
     signerChanges: await buildSignerChangesNotice(db, order, translator(lang)),
   }

@@ -22,7 +22,7 @@ import {listFilesMergedInto} from '../../duplicate/duplicate.store.ts'
 import {loadOfficialNames} from '../../official/official-records.store.ts'
 import {tryDecryptNationalId} from '../../official/official-row.ts'
 import {documentBodyToParagraphs} from '../../paragraphs.ts'
-import {listCommitteeWarnings} from '../draft/draft.review.ts'
+import {listCommitteeRemarksForSigner} from '../draft/draft.review.ts'
 import {listOrdersSharingApproval} from '../folder.store.ts'
 import {
   buildIncreaseOrderContent,
@@ -160,7 +160,7 @@ async function laterWarnings(db: Reader, order: OrderTable, caller: Caller): Pro
     })
     return printed.includes(text) ? [] : markRestrictedPassage(each.officialId, text)
   })
-  const ofCommittee = (await listCommitteeWarnings(db, order)).map(({key, values}) => t(key, values))
+  const ofCommittee = (await listCommitteeRemarksForSigner(db, order)).map(({key, values}) => t(key, values))
   warnings.unshift(...ofCommittee.filter((text) => !printed.includes(text)))
   if (warnings.length === 0) return []
   const model = {title: t('order.warningsHeading'), crumbs: [], back: orderPath(order.id), warnings}

@@ -21,7 +21,7 @@ import type {PostingColumns} from '../../tables.ts'
 import {loadUnitLetterheads} from '../../unit/unit-directory.ts'
 import {describeGrantedAuthority, parseGrantedAuthority} from '../acting/acting.ts'
 import {listOrderRequestUnitIds} from '../concerned-units.store.ts'
-import {listCommitteeWarnings} from '../draft/draft.review.ts'
+import {listCommitteeRemarksForSigner, listCommitteeWarnings} from '../draft/draft.review.ts'
 import {listOrdersSharingApproval} from '../folder.store.ts'
 import {orderShowsRestrictedPay, redactPayInOrderMemo} from '../hidden-pay.ts'
 import {buildSalaryOrdersApprovalMemo} from '../increase/increase.proposal.ts'
@@ -169,7 +169,7 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const warningsNow = (await listOrderLineWarnings(db, order, lines)).map((each) =>
     t('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: formatOrderLineWarning(each, t)}),
   )
-  warningsNow.unshift(...(await listCommitteeWarnings(db, order)).map(({key, values}) => t(key, values)))
+  warningsNow.unshift(...(await listCommitteeRemarksForSigner(db, order)).map(({key, values}) => t(key, values)))
   // `say` saves the warnings with the approval request, because they depend on other personnel files that can change.
   const warnings = linesToBlocks(say('warnings', warningsNow.join('\n')))
   const files = await officialsByIds(db, ids)
