@@ -5,6 +5,8 @@ import {callout, type FormViewContext, rowField} from '#web'
 import {type BulkRequest, fingerprint, isAccepted, planBulkAction} from './bulk-action.actions.ts'
 import {maxSelectedRecords, maxShownRecords, type Selection} from './selection.ts'
 
+const noPreview = {outcomes: [], refusals: []}
+
 async function loadPreview(action: BulkAction, {context, rows}: Selection, request: BulkRequest) {
   try {
     return {outcomes: (await planBulkAction(action, context, rows, request)).outcomes, refusals: []}
@@ -43,8 +45,13 @@ export async function buildBulkActionPage(
   const {context, rows, selectedCount, isTooLarge} = selection
   const {t} = context
   const {form, ...page} = await shown.page()
-  const {outcomes, refusals} =
-    request && rows.length > 0 ? await loadPreview(action, selection, request) : {outcomes: [], refusals: []}
+  const preview = request && rows.length > 0 ? await loadPreview(action, selection, request) : noPreview
+  // No record is refused for an empty field that the user sees for the first time.
+  const hasNewFields = rowFieldNames.some(
+    (name) => shown.state.values?.[rowField(name, rows[0]?.id ?? '')] === undefined,
+  )
+  const isAskingForValues = hasNewFields && preview.refusals.length === 0 && !preview.outcomes.some(isAccepted)
+  const {outcomes, refusals} = isAskingForValues ? noPreview : preview
   const outcomeById = new Map(outcomes.map((outcome) => [outcome.id, outcome]))
   const ranked = rows.toSorted((a, b) => rankOutcome(outcomeById.get(a.id)) - rankOutcome(outcomeById.get(b.id)))
   // A selection that is shown whole keeps its order, because an order's annex follows it.
@@ -70,7 +77,10 @@ export async function buildBulkActionPage(
     rowFieldLabels: items[0]?.fields.map(({label}) => label) ?? [],
     hasInputs: form.list.length > 0,
     hasOutcomes: outcomes.length > 0,
-    preview: summarise(selection, outcomes, refusals),
+    showsRowsFirst: outcomes.length > 0 || isAskingForValues,
+    preview: isAskingForValues
+      ? callout('info', t('bulk.enterValues'), null)
+      : summarise(selection, outcomes, refusals),
     tableClass: isWhole ? 'has-ticks' : null,
     ids: isWhole ? null : rows.map(({id}) => id).join(),
     notes: [

@@ -88,6 +88,8 @@ test('each row takes its own amount, and all errors come at once with the typed 
   const opened = await openBulkAction(hr, action, [senior.id, junior.id])
   const empty = await opened.preview({...promotion, kind: 'salary', toPositionLevel: 'อาวุโส'})
   t.false(empty.canConfirm)
+  t.notRegex(empty.text, /ไม่ดำเนินการ:/)
+  t.regex((await empty.preview()).text, /ไม่ดำเนินการ:/)
   const wrong = await empty.preview({
     effectiveOn: 'x',
     [`toSalary-${senior.id}`]: 'มาก',

@@ -52,7 +52,7 @@ async function showEnclosure(ctx: Ctx, deps: Deps): Promise<void> {
     original: paper.pdf ? `${path}?original#${sheet.anchor}` : null,
   }))
   show(ctx, deps, 'committee/pack/enclosure', {
-    ...pageHead(paper.title, ...meetingCrumbs(row, t), {label: number ?? item.title, href: agendaItemPath(item)}),
+    ...pageHead(paper.title, ...meetingCrumbs(row, t), {label: item.title, href: agendaItemPath(item)}),
     paper,
     pages: isShown ? pages : [],
     hasText,

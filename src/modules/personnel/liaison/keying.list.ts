@@ -33,10 +33,11 @@ export const keyingList = defineList<Row>({
       title: t('liaison.title'),
       columns: [
         {name: 'subject', label: t('order.one'), value: (row) => row.subject, sortOnly: true},
+        {name: 'issuer', label: t('order.issuer'), value: (row) => row.issuer, under: 'subject'},
         {
           name: 'number',
           label: t('order.number'),
-          value: (row) => `${row.issuer} ${formatOrderNumber(row) ?? ''}`,
+          value: (row) => formatOrderNumber(row),
           under: 'subject',
           sortOnly: true,
         },
@@ -49,7 +50,7 @@ export const keyingList = defineList<Row>({
         },
         {name: 'effectiveOn', label: t('liaison.keying.effectiveOn'), kind: 'day', value: (row) => row.effectiveOn},
       ],
-      shown: ['subject', 'number', 'kind', 'effectiveOn'],
+      shown: ['subject', 'issuer', 'number', 'kind', 'effectiveOn'],
       ...pageByOffset(async (offset, limit) => withKinds(db, await readRows(offset, limit))),
       href: ({id}) => `${orderExternalEntryPath(id)}?view=${view}`,
       isSecretRow: ({secret}) => secret === 1,

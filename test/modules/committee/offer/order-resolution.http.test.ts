@@ -9,6 +9,7 @@ import {parseHtmlForms} from '../../../tools/compare/html.ts'
 const limited = 'เห็นชอบเฉพาะลำดับที่ 1 ส่วนลำดับที่ 2 ไม่ต่อสัญญาจ้าง'
 const excepting = 'เห็นชอบตามที่เสนอ ยกเว้นนายสอง'
 const corrected = /ข้อความของมติที่อ้างได้รับการแก้ไข/
+const unchanged = /มติที่อ้างไม่ใช่การเห็นชอบตามที่เสนอ แต่คำสั่งยังมีครบทั้ง 2 ราย/
 const task = /ตรวจสอบคำสั่งที่อ้างมติซึ่งมีการแก้ไข/
 
 async function setUpResolved(t: ExecutionContext, text: string) {
@@ -53,10 +54,22 @@ test('HR cites another wording with one click, and the memorandum quotes it with
   t.deepEqual(await listHtmlValidationErrors(await page()), [])
   await press('acceptance')
   t.regex(await printed(), citation)
-  t.is(await warnings(), '')
+  t.regex(await warnings(), unchanged)
   const memo = await memorandum()
+  t.regex(memo, unchanged)
   t.regex(memo, /มติที่อ้างมีข้อความว่า “เห็นชอบเฉพาะลำดับที่/)
   t.notRegex(memo, /๒๖๑๒๐|31,000/)
+})
+
+test('the warning of a limited approval ends when HR takes a person out of the order', async (t) => {
+  const {hr, order, post, press, warnings} = await setUpResolved(t, limited)
+  await press('acceptance')
+  t.regex(await warnings(), unchanged)
+  const removals = parseHtmlForms((await hr.get(order)).text, order).filter(({action}) =>
+    /lines\/\w+\/removal$/.test(action),
+  )
+  await post(removals.at(-1)?.action ?? '', {})
+  t.is(await warnings(), '')
 })
 
 test('the memorandum of an open order does not quote a secret resolution', async (t) => {
@@ -77,7 +90,7 @@ test('HR’s acceptance covers only the words that HR saw', async (t) => {
   await hr.post(`${order}/acceptance`, stale)
   t.regex(await warnings(), corrected)
   await press('acceptance')
-  t.is(await warnings(), '')
+  t.notRegex(await warnings(), corrected)
 })
 
 test('a correction after submission warns the signer and outdates the order, which returns to HR', async (t) => {

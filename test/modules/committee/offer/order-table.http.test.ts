@@ -209,7 +209,7 @@ test('a citation that HR removes stays away, and one that HR enters stays', asyn
   await submit(form, {resolutionId: (await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()).id})
   await record({discussion: 'อภิปราย'})
   t.regex(await printed(), citation)
-  t.is(await warnings(), '')
+  t.regex(await warnings(), /^มติที่อ้างไม่ใช่การเห็นชอบตามที่เสนอ/)
 })
 
 test('only a secretary is offered the meetings, and a record that concerns that secretary waits for another', async (t) => {

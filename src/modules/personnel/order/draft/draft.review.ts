@@ -86,7 +86,11 @@ export async function listCommitteeWarnings(db: Reader, order: OrderTable): Prom
     const isCovered = approved.has(hashRow(cells)) || approved.has(hashRow([name]))
     return isCovered ? [] : {key: 'order.committee.uncovered', values: {place: table?.places[at] ?? '', name}}
   })
+  // HR has cited words that may hold somebody back, and has taken nobody out.
+  const count = table?.rows.length ?? 0
+  const isUnheeded = cited?.isDoubtful && count > 0 && count >= approved.size
   return [
+    ...(isUnheeded ? [{key: 'order.committee.unheeded', values: {count}}] : []),
     ...objections.map(({outcome, ...values}) => ({key: objectionKeys[outcome] ?? '', values})),
     ...(cited?.accepted === cited?.current ? [] : [{key: 'order.committee.reworded'}]),
     ...uncovered,
