@@ -15,6 +15,8 @@ export type CommitteeReview = {
   objections: {outcome: string; committee: string; number: number; year: number}[]
   /** The hashes of the rows that the cited resolution approved, or null if that resolution is about no draft order. */
   approvedRows: string[] | null
+  /** The people in the table of a cited resolution that is not a plain approval. */
+  proposedNames: string[]
   /** The order's latest resolution, if it is not a plain approval and the order does not cite it. */
   uncitedId: string | null
   cited: {

@@ -61,8 +61,8 @@ test('HR cites another wording with one click, and the memorandum quotes it with
   t.notRegex(memo, /๒๖๑๒๐|31,000/)
 })
 
-test('the warning of a limited approval ends when HR takes a person out of the order', async (t) => {
-  const {hr, order, post, press, warnings} = await setUpResolved(t, limited)
+test('the warning of a limited approval ends when HR takes a person out, whom the memorandum then names', async (t) => {
+  const {hr, order, post, press, warnings, memorandum} = await setUpResolved(t, limited)
   await press('acceptance')
   t.regex(await warnings(), unchanged)
   const removals = parseHtmlForms((await hr.get(order)).text, order).filter(({action}) =>
@@ -70,6 +70,7 @@ test('the warning of a limited approval ends when HR takes a person out of the o
   )
   await post(removals.at(-1)?.action ?? '', {})
   t.is(await warnings(), '')
+  t.regex(await memorandum(), /นำออกจากคำสั่งแล้ว โปรดเทียบกับมติ: นายสอง/)
 })
 
 test('the memorandum of an open order does not quote a secret resolution', async (t) => {

@@ -61,6 +61,7 @@ export function serializeCommitteeReview(
   const review: CommitteeReview = {
     objections: objections.map(({outcome, meeting}) => ({outcome, ...meeting})),
     approvedRows: hearing?.rows.map(hashRow) ?? null,
+    proposedNames: hearing?.outcome === 'doubtful' ? hearing.rows.map(([name = '']) => name) : [],
     uncitedId: objections.findLast(({outcome}) => outcome === 'doubtful')?.resolutionId ?? null,
     cited: reviewCitedResolution(order, resolutions, hearing?.outcome === 'doubtful'),
   }
@@ -104,5 +105,11 @@ export async function listCommitteeRemarksForSigner(db: Reader, order: OrderTabl
   if (!cited || (!cited.isDoubtful && cited.accepted === cited.current)) return warnings
   if (cited.text === null) return [...warnings, {key: 'order.committee.secretText'}]
   const text = await redactPayInText(db, order, cited.text.replace(/\s+/g, ' '))
-  return [...warnings, {key: 'order.committee.quoted', values: {text}}]
+  const remaining = new Set((await loadOrderTable(db, order))?.rows.map(([name]) => name))
+  const names = (readCommitteeReview(order)?.proposedNames ?? []).filter((name) => !remaining.has(name)).join(', ')
+  return [
+    ...warnings,
+    {key: 'order.committee.quoted', values: {text}},
+    ...(names ? [{key: 'order.committee.takenOut', values: {names}}] : []),
+  ]
 }
