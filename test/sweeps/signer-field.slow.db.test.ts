@@ -91,7 +91,8 @@ onceOf(test)('every field for a signer accepts what a browser sends for a choice
     ),
   )
   t.true(fields.length > 70)
-  for (const {place, schema} of fields) {
+  // The grid of leave forms offers no choices, and takes only a typed name.
+  for (const {place, schema} of fields.filter((each) => !each.place.startsWith('/personnel/leave/grid'))) {
     t.is(schema.safeParse(['governor', '']).data, 'governor', place)
     t.is(schema.safeParse(['', 'นายอื่น']).data, 'นายอื่น', place)
   }

@@ -3,7 +3,7 @@ import {can, type Deps} from '#core'
 import {invalidField} from '#lib'
 import {listDuplicateRegistryNumberQuestions} from '#services/documents'
 import type {Day} from '#thai'
-import {type Ctx, rowField, translatorFor} from '#web'
+import {type Ctx, callout, rowField, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {defaultApprovalFormValues, signatureWidgets} from './decision.page.ts'
 import {listDecisionSteps, lockDecision} from './decision.store.ts'
@@ -109,8 +109,11 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
       // Hide the button that replaces an outdated request with a new one. The user is here to enter a signature on the
       // old printout, which would be impossible once the request was replaced.
       const differences = notice && {...notice, update: null}
+      const kind = (await loadApprovalKinds(deps.modules)).get(record.decision.matter)
+      const doubt = await kind?.doubt?.(deps.db, record.decision.subjectId, t)
       return {
         ...page,
+        doubt: doubt ? callout('attention', null, doubt) : null,
         differences,
         first: null,
         sections,

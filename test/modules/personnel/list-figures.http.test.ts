@@ -116,5 +116,6 @@ test('the list of heads names who acts until when, and says where no head is rec
   const {open} = await openAsHead(t)
   const {items} = await open('/personnel/directory/heads?not.state=present&sort=state')
   const unrecorded = {state: th('staffDirectory.heads.state.unrecorded')}
-  t.like(items, [unrecorded, unrecorded, unrecorded, unrecorded, {acting: 'นางสาววราภรณ์ ปากดี', until: '2027-01-18'}])
+  const acting = {acting: 'นางสาววราภรณ์ ปากดี', until: '2027-01-18'}
+  t.like(items, [{acting: null}, unrecorded, unrecorded, unrecorded, unrecorded, acting])
 })

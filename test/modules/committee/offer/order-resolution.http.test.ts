@@ -73,6 +73,12 @@ test('the warning of a limited approval ends when HR takes a person out, whom th
   t.regex(await memorandum(), /นำออกจากคำสั่งแล้ว โปรดเทียบกับมติ: นายสอง/)
 })
 
+test('the form that records a signature from paper shows that the committee’s approval is in doubt', async (t) => {
+  const {hr, press, propose} = await setUpResolved(t, limited)
+  await press('acceptance')
+  t.regex((await hr.get(`${await propose()}/paper`)).text, /มติคณะกรรมการยังไม่ครอบคลุมคำสั่งนี้.*name="signedOn"/s)
+})
+
 test('the memorandum of an open order does not quote a secret resolution', async (t) => {
   const {deps, press, memorandum} = await setUpResolved(t, limited)
   await deps.db.updateTable('agendaItem').set({secrecy: 'secret'}).execute()

@@ -114,9 +114,9 @@ test('an order’s memorandum says reinstatement (บรรจุกลับ) f
   t.deepEqual(kindsIn(first), ['บรรจุกลับ', 'บรรจุกลับ'])
   t.deepEqual(await memo(first?.names), first)
   t.is((await hr.post(`${order}/lines`, {officialId: official.id, toUnitId: treasury, toSalary: '25,470'})).status, 303)
-  t.deepEqual(kindsIn(await memo()), ['บรรจุและแต่งตั้ง', 'บรรจุกลับ', 'บรรจุและแต่งตั้ง'])
-  const dashesIn = (paper: {document: object} | null) => JSON.stringify(paper?.document).match(/"text":"-"/g)
-  t.is(dashesIn(await memo())?.length, 1, 'only the recruit has no former post')
+  const both = await memo()
+  t.deepEqual(kindsIn(both), ['บรรจุและแต่งตั้ง'])
+  t.regex(JSON.stringify(both?.document), /"text":"กลับเข้ารับราชการ.*"text":"เข้ารับราชการ/, 'the annex has each verb')
 })
 
 test('an import warns of a namesake in the register or in the workbook, and of a return to service without an order', async (t) => {

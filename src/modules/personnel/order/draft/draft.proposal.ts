@@ -4,6 +4,7 @@ import {civilServant} from '../../official/official.ts'
 import {orders} from '../order.store.ts'
 import {formatOrderNumber, type OrderKind, undoesAnotherOrder} from '../order.ts'
 import {hiringSubject} from '../paper/paper.people.ts'
+import {findReinstatementIds} from '../reinstatement.ts'
 import {contractStaffCategory} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 
@@ -135,7 +136,8 @@ const listPersonnelTypes = (db: Reader, orderId: string) =>
 
 /**
  * A draft's heading is proposed for civil servants before its people are known. If they turn out to be other staff, this
- * proposes again whatever HR has not changed, because the Civil Service Act does not cover them.
+ * proposes again whatever HR has not changed, because the Civil Service Act does not cover them. A reinstatement loses
+ * the authority of a first appointment in the same way.
  */
 export const followStaffCategory: Listener = {
   hears: ['Order'],
@@ -146,9 +148,12 @@ export const followStaffCategory: Listener = {
       if (order?.state !== 'draft' || order.origin !== 'own' || order.salaryRoundId || !usualHeadings[order.kind])
         continue
       const [only, another] = await listPersonnelTypes(tx.db, id)
-      if (!only || another || only.personnelType === civilServant) continue
+      const isReinstatement = order.kind === 'instate' && (await findReinstatementIds(tx.db, [order])).has(id)
+      if (!only || another || (only.personnelType === civilServant && !isReinstatement)) continue
       const before = await proposeOrderHeading(tx.db, order.unitId, {kind: order.kind})
-      const after = await proposeOrderHeading(tx.db, order.unitId, {kind: order.kind, ...only})
+      const after = isReinstatement
+        ? {subject: t('duplicate.reinstatement'), cites: null}
+        : await proposeOrderHeading(tx.db, order.unitId, {kind: order.kind, ...only})
       const stale = (['subject', 'cites'] as const).filter(
         (name) => order[name] === before[name] && order[name] !== after[name],
       )
