@@ -209,7 +209,8 @@ test('an import refuses the rows that take an occupied or promised position, or 
 
 test('a second holder whom the preview of an import cannot foresee becomes a task', async (t) => {
   const {deps, hr, posts} = await setUp(t)
-  const rows = [10, 2].map((number) => personnelWorkbookRow(number, {positionNumber: '1002'}))
+  // The holder's own row would have vacated the position, but is refused.
+  const rows = [personnelWorkbookRow(10, {positionNumber: '1002'}), personnelWorkbookRow(2, {positionNumber: '1001'})]
   await importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook(rows))
   t.regex(await findTodayTaskLinkingTo(hr, `/personnel/positions/${posts['1002']}`), /มากกว่าหนึ่งคน/)
 })
