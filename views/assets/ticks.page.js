@@ -87,7 +87,7 @@ document.addEventListener('formdata', ({target, formData}) => {
 document.addEventListener('htmx:after:swap', ({target}) => {
   // The choice of all rows was made for another search.
   const all = findBar()?.elements.all
-  if (all && target.closest('#content, .list-search')) all.checked = false
+  if (all && target.closest?.('#content')) all.checked = false
   show()
 })
 addEventListener('pageshow', show)

@@ -20,7 +20,7 @@ test('the quality page starts with the external assessment deadline, and compare
   t.regex((await readPageJson(chief, page)).againstSelf.result, /^ยังไม่มี/)
   await submitAssessmentConclusion(t, chief, own)
   const {againstSelf} = await readPageJson(chief, page)
-  t.like(againstSelf, {result: '80% · เป็นไปตามมาตรฐาน', href: own, gaps: [{ready: '0%', scored: '80%'}]})
+  t.like(againstSelf, {result: '80.0% · เป็นไปตามมาตรฐาน', href: own, gaps: [{ready: '0%', scored: '80.0%'}]})
   t.regex(againstSelf.gaps[0].why, /ยังขาด: ./)
   t.deepEqual((await readPageJson(chief, `${page}?on=14/1/2570`)).againstSelf.gaps, [])
 })

@@ -245,6 +245,6 @@ test('the agency’s list says whether a finding’s date is for the response or
 
 test('the auditee’s list labels an external finding’s due date as the corrective action deadline if the finding has no response deadline', async (t) => {
   const {auditor, contact, agency} = await setUpAuditedAgency(t)
-  await postAndAssertAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
+  await postAndAssertAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency, {replyDueOn: ''}))
   t.is((await readPageJson(contact, '/audits')).findings[0].dueLabel, 'กำหนดแล้วเสร็จ')
 })

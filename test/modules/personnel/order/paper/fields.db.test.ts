@@ -16,7 +16,7 @@ const notPrinted = {
   evidenceForRules:
     'orderedBy delegationCited consent administration lowerLevel submittedOn heldDays politicalOrElection',
   printedThroughAnotherColumn: 'resolutionId toPositionId',
-  workedOutByMukda: 'place eve salaryRoundId terms',
+  workedOutByMukda: 'place eve salaryRoundId terms isCitationChosen committeeReview',
   variedByKind: 'kind action details correctsOrderId',
 }
 
