@@ -39,7 +39,7 @@ test.serial('ten paper leave forms are typed and pasted on one page, and saved w
   t.is(await page.locator('#f-decidedByName-1').getAttribute('placeholder'), 'นางคลัง จังหวัด')
   await page.keyboard.press('Enter')
   t.is(await focusedName(page), 'name-2')
-  const sick = [11, 12, 13, 14, 18, 19, 20].map((day) => `"สมชาย\nใจดี"\tป.\t${day}/1/2570\t\r\n`)
+  const sick = [4, 5, 6, 7, 8, 11, 12].map((day) => `"สมชาย\nใจดี"\tป.\t${day}/1/2570\t\r\n`)
   await pasteText(page, `มาลี ศรีสุข\tพ\t8 ม.ค. 70 เช้า\t\r\n${sick.join('')}มาลี ศรีสุข\tกิจ\t7/1/70\t\r\n`)
   t.is(await focusedName(page), 'name-11')
   await rowShows(page, 2, /0\.5 วัน.*พักผ่อน 6\.5 วัน/)
