@@ -58,6 +58,6 @@ test.serial(
     await runJobs(deps)
     await page.reload()
     t.is(await breached.count(), 0)
-    t.is(await page.locator('.law-met').count(), 2)
+    t.is(await page.locator('.law-met').count(), 3)
   },
 )
