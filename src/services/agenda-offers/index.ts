@@ -46,7 +46,7 @@ export type AgendaProposalKind = {
   annex?(db: Reader, id: string): Promise<AgendaAnnex | null>
   /** Whether the record has been given up, so that the committee has nothing to decide. */
   isAbandoned?(db: Reader, id: string): Promise<boolean>
-  /** The subjects whose events can change the people concerned, or the table, although they are about another record. */
+  /** Other record types whose changes can alter the people that the agenda item concerns, or its table. */
   concernedDependsOn?: readonly string[]
   /**
    * Configures the note that accompanies a proposal. `help` is the message key of its hint. `problem` validates the

@@ -65,7 +65,7 @@ export const textColumnWidths = {comfortable: 20, readable: 12}
 
 const hasNames = (names: TextsByColumn): boolean => names.some((column) => column.length > 0)
 
-/** The width that a column's text claims against names. A short text claims only enough to fit on two lines. */
+/** The width to reserve for a text column: half of its longest line below the heading, and at most `letters`. */
 const reserveForText = (texts: readonly string[], letters: number): number =>
   Math.min(letters, maxTextWidth(texts.slice(1).flatMap((text) => text.split('\n'))) / 2)
 

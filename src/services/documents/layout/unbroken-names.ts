@@ -5,13 +5,16 @@ import {childElements, type DocumentElement, type DocumentNode, getNodeText, has
 
 const titles = personTitles.filter((title) => !englishTitles.includes(title)).map((title) => RegExp.escape(title))
 
-/** A title with a first name and a surname, at the start of a line or after a comma. Some nouns begin like a title. */
+/**
+ * Matches a title, first name and surname at the start of a line or after a comma. Words such as นายอำเภอ begin with
+ * the title นาย but are not names, so they are excluded.
+ */
 const titledName = new RegExp(
   `(?<=^ *|, )(?!นายอำเภอ|นายทะเบียน|นายจ้าง|นายกรัฐ|นายกเทศ|นายกองค์)((?:${titles.join('|')})[ก-๎]{1,25} [ก-๎]{1,35})(?![ก-๎.])`,
   'm',
 )
 
-/** In a column of names, a cell of a few words is a name whatever its title. The levels in an order's annex stay whole too. */
+/** Matches a cell of up to four words. It is kept unbroken in a column of names or of position levels. */
 const shortCell = /^((?:[^\s]{1,30} ){0,3}[^\s]{1,35})$/
 const nameHeading = /^(ชื่อ\W{0,3}(นาม)?สกุล|ระดับ(เดิม|ใหม่))$/
 

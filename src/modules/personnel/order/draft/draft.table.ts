@@ -5,7 +5,10 @@ import {buildAnnex, readCancelledPeople, readPeople} from '../paper/paper.load.t
 import {markHiredEmployees, type PrintedOrderPerson} from '../paper/paper.people.ts'
 import type {OrderTable} from '../tables.ts'
 
-/** Leaves out the terms that the submission adds. They would change an approved row, and may hold an amount. */
+/**
+ * Omits the terms that are added to a line when the order is submitted for signature. They may contain pay, and the
+ * table would otherwise differ from the one that the committee approved.
+ */
 const omitSubmittedTerms = (person: PrintedOrderPerson): PrintedOrderPerson => ({
   ...person,
   terms: readSubmittedOrderLineTerms({...person.line, eve: null}),
